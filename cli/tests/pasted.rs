@@ -418,3 +418,51 @@ fn explain_reads_a_pipe_without_a_dash() {
     assert_eq!((piped.code, &piped.stdout), (dashed.code, &dashed.stdout));
     assert_eq!(raftarium_with(here(), &["explain"], b"").code, Some(2));
 }
+
+/// Builds the members and the status of an etcd. Each server has its flags "is leader" and "is learner", and its index.
+fn built_etcd(servers: &[(bool, bool, u64)]) -> String {
+    let (mut members, mut statuses) = (String::new(), String::new());
+    for ((leads, learns, index), n) in servers.iter().zip(1..) {
+        let (id, host) = (format!("{n}00000000000000a"), format!("http://192.0.2.{n}"));
+        members += &format!("{id}, started, node{n}, {host}:2380, {host}:2379, {learns}\n");
+        statuses += &format!("{host}:2379, {id}, 3.5.21, 20 kB, {leads}, {learns}, 2, {index}, {index}, \n");
+    }
+    members + &statuses
+}
+
+#[test]
+fn writes_between_the_questions_of_etcdctl_are_no_lag_of_the_leader() {
+    let leader_first = built_etcd(&[(true, false, 1000), (false, false, 1200), (false, false, 1400)]);
+    assert!(!run("", leader_first.as_bytes()).text().contains("lacks"));
+
+    let leader_last = built_etcd(&[(false, false, 1000), (false, false, 1200), (true, false, 1400)]);
+    assert_says(&leader_last, 0, "the lag may only come from the writes in between");
+}
+
+#[test]
+fn a_learner_that_refuses_the_health_check_runs() {
+    let rows = built_etcd(&[(true, false, 9), (false, false, 9), (false, false, 9), (false, true, 9)]);
+    for error in ["etcdserver: rpc not supported for learner", "context deadline exceeded"] {
+        let input = format!("{rows}http://192.0.2.4:2379 is unhealthy: failed to commit proposal: {error}\n");
+        assert_says(&input, 0, "node1 is the leader, and 3 other servers answer.");
+    }
+}
+
+#[test]
+fn a_command_that_fails_without_a_leader_counts() {
+    let error = "Error getting peers: Unexpected response code: 500 (No cluster leader)\n";
+    let (members, peers) = (output("consul-healthy", "consul members"), output("consul-healthy", "list-peers"));
+
+    assert_says(&format!("{members}{error}"), 1, "no server is the leader");
+    assert_says(&format!("{error}{members}"), 1, "no server is the leader");
+    assert_says(&format!("{peers}{error}"), 4, "disagree about the leader");
+    assert_says(&format!("{error}{peers}"), 0, "You can lose any one server");
+
+    let list = output("etcd-healthy", "member list -w simple");
+    assert_says(&format!("{list}Error: etcdserver: no leader\n"), 1, "no server is the leader");
+}
+
+#[test]
+fn a_huge_input_is_refused_before_it_is_read_whole() {
+    assert_says(&"x".repeat(33_000_000), 3, "more than 16000000 bytes");
+}

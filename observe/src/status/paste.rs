@@ -19,6 +19,8 @@ use super::{Source, State};
 const COMMANDS: [&str; 5] = ["member list", "endpoint status", "list-peers", "etcd members", "etcd status"];
 /// etcdctl asks this endpoint by default. In each container, it is another server.
 const DEFAULT_ENDPOINT: &str = "127.0.0.1:2379";
+/// The errors with which a command says that its server has no leader. Nomad has the same error as Consul.
+const NO_LEADER: [(&str, Source); 2] = [("No cluster leader", Source::Consul), ("etcdserver: no leader", Source::Etcd)];
 /// The number of characters with which an error quotes a line.
 const QUOTED: usize = 60;
 
@@ -37,6 +39,8 @@ pub(super) struct Paste {
     pub(super) gossip: Vec<Gossip>,
     /// The endpoints that etcdctl has asked for their status in vain.
     pub(super) silent: Vec<String>,
+    /// The program whose command has failed for lack of a leader, unless a later row shows a leader.
+    pub(super) without_leader: Option<Source>,
     /// Whether a row comes from `talosctl`.
     pub(super) is_talos: bool,
     /// Whether `alarm disarm` has run since the last output that shows alarms.
@@ -165,8 +169,12 @@ impl Paste {
     }
 
     fn read_line(&mut self, line: &str) -> Result<(), String> {
-        // A failed command has cleared no alarm.
-        self.is_disarmed &= !line.starts_with("Error");
+        if line.starts_with("Error") {
+            // A failed command has cleared no alarm.
+            self.is_disarmed = false;
+            let source = NO_LEADER.iter().find(|(error, _)| line.contains(error)).map(|(_, source)| *source);
+            self.without_leader = source.or(self.without_leader);
+        }
 
         if let Some(rest) = line.strip_prefix("Failed to get the status of endpoint ") {
             self.add_timeout(rest.split(' ').next().unwrap_or(rest));
@@ -217,6 +225,7 @@ impl Paste {
     }
 
     fn add_member(&mut self, source: Source, member: Member) {
+        self.without_leader.take_if(|_| member.is_leader);
         let continues = |list: &List| list.source == source && list.members.iter().all(|other| other.id != member.id);
 
         match self.lists.last_mut() {
@@ -227,6 +236,7 @@ impl Paste {
     }
 
     fn add_status(&mut self, status: Status) {
+        self.without_leader.take_if(|_| status.leader.is_some());
         self.forget_disarmed();
 
         // A repeated command replaces its whole output, because a server may have stopped answering.
@@ -250,11 +260,13 @@ impl Paste {
     }
 
     fn add_check(&mut self, check: Check) {
+        self.without_leader.take_if(|_| check.is_healthy);
         self.checks.retain(|older| older.endpoint != check.endpoint);
         self.checks.push(check);
     }
 
     fn add_gossip(&mut self, row: Gossip) {
+        self.without_leader.take_if(|_| row.is_leader == Some(true));
         self.gossip.retain(|older| older.name != row.name);
         self.gossip.push(row);
     }

@@ -61,6 +61,8 @@ pub struct Server {
     pub last: Option<u64>,
     /// The number of entries that it lacks, if they are many.
     pub lacks: u64,
+    /// Whether `etcdctl` has asked it before the leader. The writes in between then look like entries that it lacks.
+    pub(super) is_asked_early: bool,
 }
 
 impl Server {
@@ -97,10 +99,15 @@ pub(super) fn find(paste: &Paste, source: Source) -> Vec<Server> {
 
     if paste.has_asked_etcd() {
         let statuses = paste.statuses();
-        let last = statuses.iter().map(|status| status.committed).max().unwrap_or(0);
         let leader = statuses.iter().find_map(|status| status.leader.as_ref());
+        // etcdctl asks one server after another, so in a busy cluster the later ones seem to be ahead of the leader.
+        let of_leader = statuses.iter().find(|status| Some(&status.id) == leader).map(|status| status.committed);
+        let last = of_leader.or(statuses.iter().map(|status| status.committed).max()).unwrap_or(0);
+        let earlier = || statuses.iter().take_while(|status| Some(&status.id) != leader);
+
         for server in &mut servers {
             server.is_leader = leader == Some(&server.id);
+            server.is_asked_early = earlier().any(|status| status.id == server.id);
             read_answers(paste, server, last);
         }
     }
@@ -179,11 +186,11 @@ fn asked(paste: &Paste) -> Vec<Server> {
     servers
 }
 
-/// Adds the answers of `endpoint status` and `endpoint health`. `last` is the highest committed index of all servers.
+/// Adds the answers of `endpoint status` and `endpoint health`. `last` is the index that each server should have.
 fn read_answers(paste: &Paste, server: &mut Server, last: u64) {
     let answers: Vec<&Status> = paste.answers().filter(|status| status.id == server.id).collect();
     if let Some(status) = answers.last() {
-        server.lack(last.saturating_sub(status.applied));
+        server.lack(if server.is_leader { 0 } else { last.saturating_sub(status.applied) });
         server.last = Some(status.committed);
     }
 
@@ -196,13 +203,18 @@ fn read_answers(paste: &Paste, server: &mut Server, last: u64) {
     let is_healthy = checks.iter().any(|check| check.is_healthy);
     let has_alarm = checks.iter().any(|check| check.error.contains("Alarm"));
 
+    // A learner refuses each health check, so the failure says nothing against a learner that answers.
+    let refuses = checks.iter().any(|check| check.error.contains("not supported for learner"));
+    server.is_learner |= refuses;
+    let is_excused = has_alarm || refuses || (server.is_learner && !answers.is_empty());
+
     server.state = if errors.iter().any(|error| error.contains("no leader")) {
         State::NoLeader
     } else if errors.iter().any(|error| !error.contains("alarm:")) {
         State::Error
-    } else if !checks.is_empty() && !is_healthy && !has_alarm {
+    } else if !checks.is_empty() && !is_healthy && !is_excused {
         State::Unhealthy
-    } else if !answers.is_empty() || has_alarm {
+    } else if !answers.is_empty() || is_excused {
         State::Answers
     } else if is_healthy {
         State::Healthy

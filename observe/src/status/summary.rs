@@ -10,6 +10,8 @@ use crate::explain::model::words::{count, list};
 use crate::{DataFault, Software, Step, repair};
 
 const START_THEM: &str = "Start the servers that don't run. `raftarium explain` finds the cause in their logs.";
+const ASKED_EARLY: &str = "etcdctl asks one server after another, so the lag may only come from the writes in between. \
+                           To be sure, name the leader first in --endpoints.";
 
 /// The answer to a pasted text, without anything that an operator could add with options.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,6 +96,8 @@ impl Survey {
                 // etcdctl asks the servers one after the other, and waits for seconds at a silent one.
                 if !down.is_empty() && !slow.is_empty() && self.source == Source::Etcd {
                     remarks.push("The lag may only come from the wait for a silent server.".to_owned());
+                } else if slow.iter().any(|server| server.is_asked_early) {
+                    remarks.push(ASKED_EARLY.to_owned());
                 }
                 remarks.extend(revival(&down));
                 remarks.extend(self.blind_spot().filter(|_| known_down.is_empty() || self.is_live));

@@ -26,6 +26,7 @@ pub enum Trouble {
 
 /// The alarms of etcd, the gravest first.
 const ALARMS: [DataFault; 2] = [DataFault::Differs, DataFault::Full];
+const DISAGREE: &str = "the outputs disagree about the leader. Run both commands again";
 const ASK_ALL: &str = "Ask all servers with `etcdctl endpoint status --cluster -w json`";
 const ASK_ALL_OF_TALOS: &str = "Ask all control plane nodes with `talosctl etcd status --nodes`";
 
@@ -36,8 +37,19 @@ pub(super) fn find(paste: &Paste, survey: &Survey) -> Option<Trouble> {
         (_, None) => of_gossip(survey),
     };
 
+    let trouble = match trouble {
+        None | Some(Trouble::Unknown(_)) if paste.without_leader == Some(survey.source) => Some(after_refusal(survey)),
+        trouble => trouble,
+    };
+
     let is_minority = survey.has_list && !has_majority(survey.servers.iter());
     trouble.or(is_minority.then_some(Trouble::NoMajority))
+}
+
+/// Returns the trouble of a cluster in which a command has failed for lack of a leader.
+fn after_refusal(survey: &Survey) -> Trouble {
+    let shows_leader = survey.servers.iter().any(|server| server.is_leader || server.state == State::Healthy);
+    if shows_leader { Trouble::Unknown(DISAGREE.to_owned()) } else { Trouble::NoLeader }
 }
 
 fn has_majority<'a>(servers: impl Iterator<Item = &'a Server> + Clone) -> bool {
@@ -130,7 +142,7 @@ fn of_peers(members: &List, paste: &Paste, survey: &Survey) -> Option<Trouble> {
 
     let is_denied = paste.gossip.iter().any(|row| row.name == leader.name && row.is_leader == Some(false));
     if is_denied {
-        return Some(Trouble::Unknown("the outputs disagree about the leader. Run both commands again".to_owned()));
+        return Some(Trouble::Unknown(DISAGREE.to_owned()));
     }
 
     let is_minority = survey.is_live && !has_majority(survey.servers.iter());

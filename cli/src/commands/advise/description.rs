@@ -14,6 +14,8 @@ use crate::error::Error;
 use crate::io::input;
 use crate::values;
 
+/// The largest file, in bytes. It has room for 10,000 rows of `consul members -detailed`. Parsing needs several copies.
+const TEXT_MAX: usize = 16_000_000;
 /// Names the inputs of `advise`.
 const WANTED: &str = "Use the output of `etcdctl member list -w json`, `etcdctl endpoint status --cluster -w json`, or \
 `operator raft list-peers` of Consul, Nomad or Vault. Without a majority, these print nothing: add `--consistency=s` \
@@ -184,7 +186,8 @@ impl Description {
             }
         };
 
-        let texts: Vec<String> = files.iter().map(|path| input::text(path)).collect::<Result<_, _>>()?;
+        let texts: Vec<String> =
+            files.iter().map(|path| input::short_text(path, TEXT_MAX)).collect::<Result<_, _>>()?;
         let text = texts.join("\n");
         Survey::read(&text).map(Some).map_err(|unreadable| {
             let given = files.iter().map(|path| input::name(path)).collect::<Vec<_>>().join(", ");

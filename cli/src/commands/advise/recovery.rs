@@ -1,4 +1,4 @@
-//! The way out for a cluster without a majority. The steps are those of `explain`.
+//! The way out for a cluster without a majority.
 
 use std::cmp::Reverse;
 
