@@ -5,6 +5,7 @@ mod archives;
 mod cases;
 mod clocks;
 mod judge;
+mod lasting;
 mod laws;
 mod levels;
 mod names;

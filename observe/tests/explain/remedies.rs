@@ -45,12 +45,6 @@ fn a_slow_follower_needs_no_longer_timeout() {
 fn a_forced_server_never_replaces_the_majority() {
     for case in of_kind("forced-cluster") {
         let victim = case.expected["faults"][0]["victims"][0].as_str();
-        let forces =
-            |step: &&Step| step.commands.iter().any(|line| line.contains("restore") || line.contains("peers.json"));
-        for report in reports(case) {
-            let is_kept = steps(&report).filter(forces).any(|step| step.server.as_deref() == victim);
-            assert!(!is_kept, "{}: {}", case.name, text(&report));
-        }
         let mut risky = steps(case.report()).filter(|step| step.loses.is_some());
         assert!(risky.all(|step| step.server.as_deref() == victim), "{}: {}", case.name, text(case.report()));
     }
@@ -78,7 +72,11 @@ fn servers_with_a_wrong_token_never_replace_the_real_data() {
         let victims = case.expected["faults"][0]["victims"].as_array().expect("a list");
         let moved = steps(case.report()).filter(|step| step.text.contains("move the old data"));
         let moved: Vec<_> = moved.filter_map(|step| step.server.as_deref()).collect();
-        let is_right = moved.len() == victims.len() && victims.iter().all(|one| moved.iter().any(|name| one == name));
+
+        // Without a majority of the others, only `advise` has a plan.
+        let has_majority = 2 * victims.len() < case.files.len();
+        let expected = if has_majority { &victims[..] } else { &[] };
+        let is_right = moved.len() == expected.len() && expected.iter().all(|one| moved.iter().any(|name| one == name));
         assert!(is_right, "{}: {}", case.name, text(case.report()));
     }
 }
@@ -259,10 +257,22 @@ fn a_cluster_that_stays_stopped_gets_no_all_clear() {
 }
 
 #[test]
-fn a_new_cluster_begins_with_the_last_leader() {
+fn a_cluster_without_an_intact_majority_is_left_to_advise() {
     let text = text(with_seed(28202).report());
-    assert!(text.contains("These steps take alder, the last leader"), "{text}");
+    assert!(text.contains("raftarium advise") && text.contains("--down"), "{text}");
 }
+
+fn no_remedy_rebuilds_a_cluster(part: Part) {
+    const REBUILDS: [&str; 5] =
+        ["snapshot restore", "peers.json", "--cluster-reset", "--force-new-cluster", "/db/load"];
+
+    for case in sweep(part).chain([with_seed(28202), with_seed(72059)]) {
+        let mut commands = steps(case.report()).flat_map(|step| &step.commands);
+        let rebuilds = commands.any(|line| REBUILDS.iter().any(|word| line.contains(word)));
+        assert!(!rebuilds, "{}: {}", case.name, text(case.report()));
+    }
+}
+test_in_two_parts!(no_remedy_rebuilds_a_cluster);
 
 #[test]
 fn no_timeout_is_advised_against_a_pause_that_can_have_been_long() {

@@ -314,9 +314,9 @@ fn the_first_step_fits_the_reason() {
 
 #[test]
 fn a_command_with_hidden_names_says_so() {
-    let report = with_seed(72059).report().clone().without_names();
-    let mut steps = report.main_incident().expect("an outage").causes[0].steps.iter();
-    let step = steps.find(|step| step.commands.concat().contains("non_voter")).expect("a peers.json");
+    let report = with_seed(15169).report().clone().without_names();
+    let mut steps = report.main_incident().expect("an incident").causes[0].steps.iter();
+    let step = steps.find(|step| step.commands.concat().contains("member add")).expect("a new member");
     assert!(step.text.contains("from the full answer"), "{}", step.text);
 }
 

@@ -70,7 +70,8 @@ fn a_finished_incident_never_hides_one_that_lasts(part: Part) {
 
         for report in cut.chain([case.report().clone()]) {
             let Some(main) = report.main_incident() else { continue };
-            let lasting = Vec::from_iter(report.incidents.iter().filter(|incident| incident.lasts));
+            let is_planned = |incident: &Incident| incident.causes[0].code == Code::NoFault && !is_outage(incident);
+            let lasting = Vec::from_iter(report.incidents.iter().filter(|one| one.lasts && !is_planned(one)));
             let is_down = lasting.iter().any(|incident| incident.to.is_none());
 
             assert!(lasting.is_empty() || main.lasts || main.to.is_none(), "{}: {}", case.name, report.text());

@@ -137,7 +137,8 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
         Fact::Removed(name) => case.named(name),
         _ => None,
     };
-    let removed = BTreeSet::from_iter(case.during().filter_map(removal));
+    let earlier = case.cluster.servers.ids().filter(|server| case.cluster.has_removed(*server, case.core.start));
+    let removed = BTreeSet::from_iter(case.during().filter_map(removal).chain(earlier));
     let is_forced = case.during().any(|line| line.fact == Fact::Forced);
     let only_voter = case.leader().filter(|_| !case.is_outage() && case.knows_voters() && case.voters() == 1);
     let is_voter =
@@ -341,13 +342,7 @@ fn slept<'a>(absence: Absence<'a>, wakes: &'a Record) -> Absence<'a> {
 
 /// Returns the time at which the cluster had a server again, after the `last` line that misses it.
 fn back(case: &Case<'_>, server: ServerId, last: &Record, missed: &[&Record]) -> Option<Moment> {
-    let is_it = |name: &str| case.named(name) == Some(server);
-    let is_back = |line: &&Record| match &line.fact {
-        Fact::Reachable(peer) => line.server == server || is_it(peer),
-        Fact::Got { peer, .. } => line.server != server && is_it(peer),
-        Fact::Follows { .. } | Fact::Role { role: Role::Leader, .. } => line.server == server,
-        _ => false,
-    };
+    let is_back = |line: &&Record| shows_return(case, server, line);
 
     // An older request can still time out after the return, and etcd's prober repeats its last error for a while.
     let is_stale = |why: Failure| why.is_silent() || (why == Failure::Refused && case.cluster.system == System::Etcd);
@@ -358,4 +353,15 @@ fn back(case: &Case<'_>, server: ServerId, last: &Record, missed: &[&Record]) ->
     let returns =
         case.cluster.servers.all.iter().filter_map(|log| log.between(since, Moment::MAX).iter().find(is_back));
     returns.map(|line| line.at).min()
+}
+
+/// Whether this line, from any log, shows that the cluster has a server again.
+pub(super) fn shows_return(case: &Case<'_>, server: ServerId, line: &Record) -> bool {
+    let is_it = |name: &str| case.named(name) == Some(server);
+    match &line.fact {
+        Fact::Reachable(peer) => line.server == server || is_it(peer),
+        Fact::Got { peer, .. } => line.server != server && is_it(peer),
+        Fact::Follows { .. } | Fact::Role { role: Role::Leader, .. } => line.server == server,
+        _ => false,
+    }
 }

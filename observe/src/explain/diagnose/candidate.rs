@@ -127,7 +127,7 @@ impl<'a> Candidate<'a> {
     /// Whether somebody stopped all of its servers on purpose.
     pub(super) fn is_stop(&self) -> bool {
         let stops = self.lines.iter().filter(|line| line.fact == Fact::Stops).count();
-        matches!(self.fault, Fault::Down | Fault::Planned) && stops >= self.servers.len().max(1)
+        matches!(self.fault, Fault::Down | Fault::Planned | Fault::Unknown) && stops >= self.servers.len().max(1)
     }
 }
 

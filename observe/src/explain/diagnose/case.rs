@@ -210,11 +210,7 @@ impl<'a> Case<'a> {
 
     /// Whether the cluster still counts on this server at the end of the logs.
     pub(super) fn is_member(&self, server: ServerId) -> bool {
-        let mut lists = self.cluster.membership.iter().rev();
-        let voters = lists.find_map(|line| if let Fact::Voters(voters) = &line.fact { Some(voters) } else { None });
-
-        !self.has_left(server)
-            && voters.is_none_or(|voters| voters.iter().any(|voter| self.named(voter) == Some(server)))
+        !self.has_left(server) && self.cluster.lists(server)
     }
 
     /// Whether this server has left the cluster, or somebody has removed it on purpose.

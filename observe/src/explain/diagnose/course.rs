@@ -1,8 +1,11 @@
 //! Decides whether an incident still lasts at the end of the logs.
+//!
+//! An incident lasts until its servers are back. The end of its lines isn't enough, because a server that has given up
+//! writes nothing more.
 
 use std::collections::BTreeSet;
 
-use super::absence::Absence;
+use super::absence::{Absence, shows_return};
 use super::candidate::Candidate;
 use super::case::Case;
 use crate::explain::model::answer::Code;
@@ -15,7 +18,7 @@ use crate::explain::model::release::Occasion;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::troubles::Trouble;
-use crate::moment::{Duration, Span};
+use crate::moment::{Duration, Moment, Span};
 
 /// No line reports the repair of differing data. An operator needs at least this long for it.
 const REPAIR: Duration = Duration::seconds(600);
@@ -24,7 +27,7 @@ const REPAIR: Duration = Duration::seconds(600);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Course {
     Over,
-    /// The cluster has no outage, but some servers still have the fault.
+    /// The cluster has no outage, but some servers aren't back.
     FaultLasts,
     /// An outage may be over, because its end would leave no line.
     EndUnseen,
@@ -32,11 +35,11 @@ pub(super) enum Course {
 }
 
 impl Course {
-    pub(super) fn of(case: &Case<'_>, cause: &Candidate<'_>, harm: &Trouble) -> Self {
+    pub(super) fn of(case: &Case<'_>, cause: &Candidate<'_>, harm: &Trouble, not_back: &BTreeSet<ServerId>) -> Self {
         match harm.to {
             None if can_end_unseen(case, cause, harm) => Self::EndUnseen,
             None => Self::OutageLasts,
-            Some(_) if !still_faulty(case, cause).is_empty() => Self::FaultLasts,
+            Some(_) if !not_back.is_empty() => Self::FaultLasts,
             Some(_) => Self::Over,
         }
     }
@@ -59,14 +62,41 @@ fn can_end_unseen(case: &Case<'_>, cause: &Candidate<'_>, harm: &Trouble) -> boo
     }
 }
 
-/// Returns the servers of a fault that stay down or without a leader. If its lines go on to the end, these are all.
-pub(super) fn still_faulty(case: &Case<'_>, cause: &Candidate<'_>) -> BTreeSet<ServerId> {
+/// Returns the servers of a cause that aren't back at the end of the logs. If its lines go on to the end, these are all.
+pub(super) fn not_back(case: &Case<'_>, cause: &Candidate<'_>) -> BTreeSet<ServerId> {
     let repeats = cause.depth() > Depth::Symptom && cause.lasts.is_some_and(|lasts| reaches_the_end(case, lasts));
-    let is_faulty = |server: &ServerId| {
-        repeats || stays_alone(case, *server) || case.absence(*server).is_some_and(|absence| stays_down(case, absence))
+    let is_away = |server: ServerId| {
+        let is_down = case.absence(server).is_some_and(|absence| stays_down(case, absence));
+        let has_fault = || repeats || stays_alone(case, server) || is_missed_later(case, cause, server);
+        is_down || (cause.fault.code() != Code::NoFault && has_fault())
     };
 
-    cause.servers.iter().copied().filter(|server| cause.fault.code() != Code::NoFault && is_faulty(server)).collect()
+    let members = cause.servers.iter().copied().filter(|server| !case.cluster.has_removed(*server, Moment::MAX));
+    let subjects = if cause.fault == Fault::Removed { cause.servers.clone() } else { members.collect() };
+    subjects.into_iter().filter(|server| is_away(*server)).collect()
+}
+
+/// Whether the others miss a server after the last line of its fault, and no line since then shows that it worked.
+fn is_missed_later(case: &Case<'_>, cause: &Candidate<'_>, server: ServerId) -> bool {
+    // A server reports a delay when the delay is over.
+    let is_delay = matches!(cause.fault, Fault::SlowDisk(_) | Fault::SlowDatabase);
+    let Some(lasts) = cause.lasts.filter(|_| cause.depth() > Depth::Symptom && !is_delay) else { return false };
+
+    // Without the server's own log, the end of an outage is the only sign of its return.
+    if case.is_outage() && !case.server(server).has_log {
+        return false;
+    }
+
+    let later = || case.cluster.servers.all.iter().flat_map(|log| log.between(lasts.end, Moment::MAX));
+    let works = |line: &Record| {
+        let is_own_work = line.server == server && matches!(line.fact, Fact::Healthy | Fact::Leads);
+        is_own_work || shows_return(case, server, line)
+    };
+    let misses = |line: &Record| match &line.fact {
+        Fact::Unreachable { peer, .. } => line.at > case.core.end && case.named(peer) == Some(server),
+        _ => false,
+    };
+    !case.has_left(server) && !later().any(works) && later().any(misses)
 }
 
 /// Whether a server still searches a leader. Some followers go quiet without a line when they have found one.

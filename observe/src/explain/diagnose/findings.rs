@@ -38,7 +38,7 @@ pub(crate) type Advise = fn(&Fault, &Situation) -> Vec<Step>;
 /// Explains a cluster. With `doubts` about the input, nothing is proved.
 pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String], advise: Advise) -> Findings {
     let troubles = troubles::find(cluster);
-    let all = Vec::from_iter(troubles.into_iter().map(|trouble| Judged::new(cluster, trouble)));
+    let all = Vec::from_iter(troubles.picked.into_iter().map(|trouble| Judged::new(cluster, trouble)));
     let warnings = warnings::list(&cluster.servers, files, &Vec::from_iter(all.iter().flat_map(Judged::explained)));
 
     let mut news = Vec::from_iter(all.iter().filter(|judged| judged.is_news(&all)));
@@ -61,7 +61,7 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String], advis
         None => writer.all_clear(None),
     };
 
-    let summary = summary::of(cluster, &news, main.map(|main| news[main]), answer.code);
+    let summary = summary::of(cluster, &news, &troubles.skipped, main.map(|main| news[main]), answer.code);
     Findings { summary, incidents, warnings, answer, main }
 }
 
@@ -95,7 +95,7 @@ struct Remedy {
 }
 
 impl Writer<'_> {
-    fn incident(&mut self, judged @ Judged { case, verdict, harm, course }: &Judged<'_>) -> Incident {
+    fn incident(&mut self, judged @ Judged { case, verdict, harm, course, .. }: &Judged<'_>) -> Incident {
         let warnings = self.warnings;
         let causes =
             verdict.causes().map(|cause| self.diagnosis(cause, certainty::doubts(case, verdict, cause, warnings)));

@@ -1,4 +1,6 @@
 //! Picks the incident that the answer explains: one that still lasts, or else the gravest one.
+//!
+//! The consequence of an incident that lasts is never picked, because it would hide its cause.
 
 use super::course::Course;
 use super::judged::Judged;
@@ -15,9 +17,12 @@ const AFTERMATH: Duration = Duration::seconds(60);
 /// The claim of an incident to be explained, the weightiest part first.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Gravity {
-    course: Course,
+    /// A server that somebody keeps stopped isn't urgent, so its incident counts as over here.
+    urgency: Course,
     /// A fault comes before a planned stop.
     is_fault: bool,
+    /// Among planned stops, one whose server isn't back comes first.
+    course: Course,
     /// Differing data comes before an outage, and an outage before trouble on some servers.
     harm: u8,
     /// The length, which counts less if the cause is unknown or only follows from another fault.
@@ -32,8 +37,9 @@ pub(super) fn main_incident(cluster: &Cluster, incidents: &[Incident], judged: &
         let follows_fault = incidents.iter().any(|first| is_proved_fault(first) && follows(first, incident, RESTART));
         !incident.lasts && length(cluster, incident) < RESTART && is_needless_election(incident) && follows_fault
     };
+    let is_consequence = |place: usize| judged[..place].iter().any(|earlier| judged[place].is_consequence_of(earlier));
 
-    let own = (0..incidents.len()).rev().filter(|place| !is_side_effect(place));
+    let own = (0..incidents.len()).rev().filter(|place| !is_side_effect(place) && !is_consequence(*place));
     own.max_by_key(|&place| gravity(cluster, &incidents[place], &incidents[..place], judged[place]))
 }
 
@@ -57,7 +63,12 @@ fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident], judged:
         Code::NotInLog | Code::DisruptiveMember => length / 8,
         _ => length,
     };
-    Gravity { course: judged.course, is_fault: code != Code::NoFault, harm, weight }
+
+    let (course, cause) = (judged.course, &judged.verdict.cause);
+    let is_unexplained_stop = code == Code::NotInLog && cause.is_stop();
+    let is_kept_stopped = course == Course::FaultLasts && (code == Code::NoFault || is_unexplained_stop);
+    let urgency = if is_kept_stopped { Course::Over } else { course };
+    Gravity { urgency, is_fault: code != Code::NoFault, course, harm, weight }
 }
 
 /// Whether a newer term began this outage, perhaps after a bad link.

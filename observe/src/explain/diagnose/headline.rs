@@ -1,12 +1,13 @@
 //! The headline of an incident: its harm and its length.
 
+use super::absence::Absence;
 use super::course::Course;
 use super::judged::Judged;
 use crate::explain::model::incident::Effect;
+use crate::explain::model::server::ServerId;
 use crate::explain::model::timing::ROUNDING;
-use crate::explain::model::words::{ROUGH, length};
+use crate::explain::model::words::{ROUGH, length, list};
 use crate::explain::timeline::cluster::Cluster;
-use crate::explain::timeline::servers::Server;
 use crate::explain::timeline::troubles::{Start, Trouble};
 use crate::moment::{Duration, Moment};
 
@@ -14,12 +15,12 @@ use crate::moment::{Duration, Moment};
 pub(super) fn headline(judged: &Judged<'_>) -> String {
     let (cluster, trouble) = (judged.case.cluster, &judged.harm);
     let leader = if had_brief_leaders(cluster, trouble) { "stable leader" } else { "leader" };
-    let harm = match (trouble.effect, only_witness(cluster, trouble)) {
+    let harm = match (trouble.effect, &witnesses(judged)[..]) {
         (Effect::SomeServers, _) => return "No outage of the whole cluster is in these logs".to_owned(),
         (Effect::Split, _) => "The servers had different data".to_owned(),
         (Effect::NoWrites, _) => "Writes failed or waited".to_owned(),
-        (Effect::NoLeader, Some(server)) => format!("{} saw no {leader}", server.label),
-        (Effect::NoLeader, None) => format!("No {leader}"),
+        (Effect::NoLeader, []) => format!("No {leader}"),
+        (Effect::NoLeader, servers) => format!("{} saw no {leader}", list(servers)),
     };
 
     match (trouble.start, trouble.to) {
@@ -31,17 +32,25 @@ pub(super) fn headline(judged: &Judged<'_>) -> String {
     }
 }
 
-/// Returns the server that alone shows the trouble. The others may have had a leader.
-pub(super) fn only_witness<'c>(cluster: &'c Cluster, trouble: &Trouble) -> Option<&'c Server> {
-    let logs = Vec::from_iter(cluster.servers.all.iter().filter(|server| server.has_log));
+/// Returns the names of the servers that alone show the trouble, if the others may have had a leader.
+pub(super) fn witnesses<'a>(Judged { case, harm, .. }: &Judged<'a>) -> Vec<&'a str> {
+    let cluster = case.cluster;
+    let logs = Vec::from_iter(cluster.servers.ids().filter(|server| case.server(*server).has_log));
     if logs.len() == 1 && cluster.voters(cluster.span.end) != Some(1) {
-        return Some(logs[0]);
+        return vec![case.label(logs[0])];
     }
 
+    let alone = Vec::from_iter(logs.iter().copied().filter(|server| cluster.ends_alone(*server)));
+    let is_out = |server: ServerId| case.absence(server).is_some_and(Absence::is_out);
+    let quiet = logs.iter().filter(|server| !alone.contains(server) && !is_out(**server));
+    let most_are_quiet = 2 * quiet.count() >= logs.len();
+
     // A leader and its followers write nothing while they go on.
-    let may_go_on = trouble.to.is_none() && cluster.history.leaders.last().is_some_and(|led| !led.ended);
-    let alone = Vec::from_iter(cluster.servers.ids().filter(|server| cluster.ends_alone(*server)));
-    (may_go_on && alone.len() == 1).then(|| &cluster.servers.all[alone[0]])
+    let may_go_on = match cluster.history.leaders.last() {
+        Some(led) => !led.ended && (alone.len() == 1 || most_are_quiet),
+        None => most_are_quiet,
+    };
+    if harm.to.is_none() && may_go_on { alone.iter().map(|server| case.label(*server)).collect() } else { Vec::new() }
 }
 
 /// Whether servers led for more than a tenth of the trouble's time.

@@ -3,9 +3,11 @@
 //! The report lists a trouble as an incident, unless the trouble is an uneventful start or belongs
 //! to another incident.
 
+use std::collections::BTreeSet;
+
 use super::candidate::Candidate;
 use super::case::Case;
-use super::course::Course;
+use super::course::{self, Course};
 use super::harm;
 use super::verdict::Verdict;
 use super::warnings::Explained;
@@ -13,6 +15,7 @@ use crate::explain::model::answer::Code;
 use crate::explain::model::fact::Fact;
 use crate::explain::model::fault::{Depth, Fault};
 use crate::explain::model::incident::LASTING;
+use crate::explain::model::server::ServerId;
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::troubles::Trouble;
 use crate::moment::{Duration, Span};
@@ -27,6 +30,8 @@ pub(super) struct Judged<'a> {
     /// The trouble as clients saw it.
     pub(super) harm: Trouble,
     pub(super) course: Course,
+    /// The servers of its causes that aren't back at the end of the logs.
+    pub(super) not_back: BTreeSet<ServerId>,
 }
 
 impl<'a> Judged<'a> {
@@ -34,7 +39,8 @@ impl<'a> Judged<'a> {
         let case = Case::new(cluster, trouble);
         let verdict = Verdict::of(&case);
         let harm = harm::corrected(&case, &verdict);
-        Self { course: Course::of(&case, &verdict.cause, &harm), harm, case, verdict }
+        let not_back = verdict.causes().flat_map(|cause| course::not_back(&case, cause)).collect();
+        Self { course: Course::of(&case, &verdict.cause, &harm, &not_back), harm, case, verdict, not_back }
     }
 
     pub(super) fn code(&self) -> Code {
@@ -69,6 +75,19 @@ impl<'a> Judged<'a> {
             outage.case.is_outage() && outage.code() == self.code() && first(outage) == first(self)
         };
         has_news && !all.iter().any(|other| continues(other) || quotes_alike(other))
+    }
+
+    /// Whether this only shows that the servers of an earlier incident are still away.
+    pub(super) fn is_consequence_of(&self, earlier: &Self) -> bool {
+        let (cause, root) = (&self.verdict.cause, &earlier.verdict.cause);
+        let absent = self.case.absent.iter().map(|absence| absence.server);
+        let servers = if cause.servers.is_empty() { absent.collect() } else { cause.servers.clone() };
+
+        let says_less = match cause.depth() {
+            Depth::None => root.depth() > Depth::None || !self.harm.is_outage(),
+            depth => depth == Depth::Symptom && root.depth() > depth,
+        };
+        says_less && !servers.is_empty() && servers.is_subset(&earlier.not_back) && self.case.is_explained_by(root)
     }
 
     /// Returns the times in which warnings can follow from the causes.

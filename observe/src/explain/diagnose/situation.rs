@@ -14,7 +14,7 @@ use crate::explain::model::system::System;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::states::State;
-use crate::moment::Duration;
+use crate::moment::{Duration, Moment};
 
 /// An empty start this long before the first line of a cause still belongs to it.
 const EMPTY_START: Duration = Duration::seconds(60);
@@ -23,8 +23,16 @@ const EMPTY_START: Duration = Duration::seconds(60);
 pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situation {
     let affected = affected(cluster, cause);
 
+    let is_subject = |server: &ServerId| cause.fault == Fault::Removed && affected.contains(server);
+    let is_retired = |server: ServerId| {
+        // HashiCorp's servers rejoin at their next start, so only those that can't start are gone for good.
+        let is_dropped = !affected.contains(&server) && !cluster.lists(server) && has_bad_data(cluster, server);
+        is_dropped || cluster.has_removed(server, Moment::MAX)
+    };
+
     // The unknown writer of stray lines is no further server.
     let known = cluster.servers.ids().filter(|server| !cluster.servers.all[*server].is_unknown);
+    let known = known.filter(|server| is_subject(server) || !is_retired(*server));
     let mut members: Vec<Member> = known.clone().map(|server| member(cluster, server)).collect();
     for (server, member) in known.zip(&mut members).filter(|(server, _)| affected.contains(server)) {
         let is_back = serves && cause.fault == Fault::Moved && has_port_again(cluster, server, member);
@@ -106,7 +114,6 @@ fn member(cluster: &Cluster, server: ServerId) -> Member {
         settings: settings.collect(),
         health: health(cluster, server),
         affected: false,
-        led_last: cluster.history.leaders.last().is_some_and(|led| led.leader == server),
     }
 }
 
@@ -119,21 +126,27 @@ fn has_port_again(cluster: &Cluster, server: ServerId, member: &Member) -> bool 
     fits.next() == Some(true) && fits.any(|fits| !fits)
 }
 
-fn health(cluster: &Cluster, server: ServerId) -> Health {
+/// Whether a server has written a wanted line since it last worked.
+fn ends_with(cluster: &Cluster, server: ServerId, is_wanted: fn(&Fact) -> bool) -> bool {
     let last = |wanted: fn(&Fact) -> bool| {
         cluster.servers.all[server].records.iter().rev().find(|record| wanted(&record.fact)).map(|record| record.until)
     };
-    let worked = last(|fact| matches!(fact, Fact::Healthy | Fact::Leads));
-    let bad =
-        last(|fact| matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged) | Fact::Twin(_)));
-    if bad > worked {
+    last(is_wanted) > last(|fact| matches!(fact, Fact::Healthy | Fact::Leads))
+}
+
+fn has_bad_data(cluster: &Cluster, server: ServerId) -> bool {
+    ends_with(cluster, server, |fact| {
+        matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged) | Fact::Twin(_))
+    })
+}
+
+fn health(cluster: &Cluster, server: ServerId) -> Health {
+    if has_bad_data(cluster, server) {
         return Health::BadData;
     }
-
-    if last(|fact| *fact == Fact::Says(Meaning::Removed)) > worked {
-        // A forced server tells the others that they are removed. They end, but their data stays as it was.
-        let is_forced = cluster.servers.records().any(|record| record.fact == Fact::Forced);
-        return if is_forced { Health::Down } else { Health::BadData };
+    // A server ends when it is told of its removal, but its data stays as it was.
+    if ends_with(cluster, server, |fact| *fact == Fact::Says(Meaning::Removed)) {
+        return Health::Down;
     }
 
     match (cluster.last_state(server), last_failure(cluster, server)) {

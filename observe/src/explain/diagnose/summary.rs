@@ -4,8 +4,8 @@
 //! whether a line shows a leader. Silence proves nothing: a good outcome needs such a line.
 
 use super::candidate::Candidate;
-use super::course::{Course, still_faulty};
-use super::headline::only_witness;
+use super::course::Course;
+use super::headline::witnesses;
 use super::judged::Judged;
 use crate::explain::model::answer::{Code, Outcome};
 use crate::explain::model::fact::Fact;
@@ -18,6 +18,8 @@ use crate::explain::model::words::{count, list};
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::servers::Server;
 use crate::explain::timeline::states::State;
+use crate::explain::timeline::troubles::Trouble;
+use crate::moment::Moment;
 
 const AT_THE_END: &str = "At the end of the logs";
 
@@ -35,12 +37,19 @@ impl Summary {
 }
 
 /// Sums up the incidents. `answer` is the cause of the `main` one, or the statement that there is none.
-pub(super) fn of(cluster: &Cluster, incidents: &[&Judged<'_>], main: Option<&Judged<'_>>, answer: Code) -> Summary {
-    if let Some(open) = main.filter(|main| main.harm.to.is_none()) {
+/// The `skipped` troubles are no incidents, because the logs have too many.
+pub(super) fn of(
+    cluster: &Cluster,
+    incidents: &[&Judged<'_>],
+    skipped: &[Trouble],
+    main: Option<&Judged<'_>>,
+    answer: Code,
+) -> Summary {
+    if let Some(open) = main.iter().chain(incidents).find(|incident| incident.harm.to.is_none()) {
         return Summary::new(Outcome::Failed, open_outage(cluster, open));
     }
 
-    let outages = incidents.iter().filter(|incident| incident.harm.is_outage()).count() as u64;
+    let outages = count_outages(cluster, incidents, skipped);
     if !ends_with_leader(cluster) {
         return without_leader(cluster, outages > 0 || !matches!(answer, Code::NoFault | Code::NotInLog));
     }
@@ -48,8 +57,11 @@ pub(super) fn of(cluster: &Cluster, incidents: &[&Judged<'_>], main: Option<&Jud
     let write_fails = cluster.servers.records().any(|line| matches!(line.fact, Fact::WriteFails(_)));
     let is_risky = incidents.iter().any(|incident| incident.verdict.cause.risks_writes);
 
+    // Only its cause would tell whether a lesser trouble has stopped the writes.
+    let at_least = if skipped.iter().all(Trouble::is_outage) { "" } else { "at least " };
+    let after = format!("After {at_least}{}", count(outages, "outage", "outages"));
+
     // The logs can end in the middle of a change of the leader.
-    let after = format!("After {}", count(outages, "outage", "outages"));
     let state = match (cluster.history.leaders.last().is_some_and(|last| last.ended), outages) {
         (false, 0) => format!("{AT_THE_END}, the cluster has a leader"),
         (false, _) => format!("{after}, the cluster has a leader at the end of the logs"),
@@ -66,9 +78,18 @@ pub(super) fn of(cluster: &Cluster, incidents: &[&Judged<'_>], main: Option<&Jud
     }
 }
 
+/// Counts the outages. The lines of a skipped one can still have become an incident.
+fn count_outages(cluster: &Cluster, incidents: &[&Judged<'_>], skipped: &[Trouble]) -> u64 {
+    let listed = Vec::from_iter(incidents.iter().filter(|incident| incident.harm.is_outage()));
+    let is_listed = |outage: &Trouble| listed.iter().any(|incident| incident.case.span.overlaps(outage.span(cluster)));
+
+    let others = skipped.iter().filter(|trouble| trouble.is_outage() && !is_listed(trouble));
+    (listed.len() + others.count()) as u64
+}
+
 /// Returns the state during an outage whose end isn't in the logs.
 fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> String {
-    match (outage.harm.effect, outage.course, only_witness(cluster, &outage.harm)) {
+    match (outage.harm.effect, outage.course, &witnesses(outage)[..]) {
         (Effect::Split, Course::EndUnseen, _) => {
             "The servers had different data, and no line shows a repair".to_owned()
         }
@@ -76,8 +97,9 @@ fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> String {
         (_, Course::EndUnseen, _) => "An alarm may still refuse writes: since 3.6, etcd doesn't log its end".to_owned(),
         (Effect::NoWrites, ..) => format!("{AT_THE_END}, writes still fail or wait"),
         _ if is_stopped(cluster, &outage.verdict.cause) => format!("{AT_THE_END}, the cluster is stopped"),
-        (.., Some(witness)) => format!("{AT_THE_END}, {} has no leader", witness.label),
-        (.., None) => format!("{AT_THE_END}, the cluster has no leader"),
+        (.., []) => format!("{AT_THE_END}, the cluster has no leader"),
+        (.., [witness]) => format!("{AT_THE_END}, {witness} has no leader"),
+        (.., several) => format!("{AT_THE_END}, {} have no leader", list(several)),
     }
 }
 
@@ -106,11 +128,12 @@ fn without_leader(cluster: &Cluster, has_fault: bool) -> Summary {
 
 /// Returns the end of the sentence, if some servers still have a fault or don't run.
 fn remaining_trouble(cluster: &Cluster, main: Option<&Judged<'_>>) -> String {
-    if let Some(Judged { case, verdict, course: Course::FaultLasts, .. }) = main {
-        return format!(", but the fault on {} remains", case.names(&still_faulty(case, &verdict.cause)));
+    if let Some(main) = main.filter(|main| main.course == Course::FaultLasts && main.code() != Code::NoFault) {
+        return format!(", but the fault on {} remains", main.case.names(&main.not_back));
     }
 
-    match &labels(cluster, |server| cluster.last_state(server) == Some(State::Down))[..] {
+    let is_down = |server| cluster.last_state(server) == Some(State::Down) && !cluster.has_removed(server, Moment::MAX);
+    match &labels(cluster, is_down)[..] {
         [] => String::new(),
         [one] => format!(", but {one} is down"),
         several => format!(", but {} are down", list(several)),

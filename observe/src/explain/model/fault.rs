@@ -243,8 +243,6 @@ pub(crate) struct Member {
     pub(crate) health: Health,
     /// Whether it has the fault.
     pub(crate) affected: bool,
-    /// Whether it is the last leader in the logs.
-    pub(crate) led_last: bool,
 }
 
 /// The cluster at the end of the logs.
@@ -255,7 +253,7 @@ pub(crate) struct Situation {
     pub(crate) version: Option<String>,
     /// `voters` is `None` unless a line shows the number.
     pub(crate) settings: Settings,
-    /// The servers that the logs name. There can be more.
+    /// The servers that the logs name, except the removed ones. There can be more.
     pub(crate) members: Vec<Member>,
     /// Whether the input shows the voters, and the way in which the program is run. Otherwise, a step that changes
     /// data or members would rest on a guess.

@@ -18,7 +18,7 @@ pub struct Incident {
     pub effect: Effect,
     /// The harm and its length: `No leader for 5.1 to 12.8 s`.
     pub headline: String,
-    /// Whether lines show that the outage, or the fault of some servers, goes on at the end of the logs.
+    /// Whether the outage goes on at the end of the logs, or a server of the incident isn't back by then.
     #[serde(default)]
     pub lasts: bool,
     /// The start. `None` if it was before these logs.

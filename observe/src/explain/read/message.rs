@@ -24,17 +24,23 @@ pub(crate) fn message(text: &str) -> String {
 
 fn decoded(text: &str) -> String {
     let line = Line::read(text);
-    if line.stamp.is_some() && !line.text.starts_with('{') {
-        let text_of = |key: &str| line.fields.text(key);
-        let telling = TELLING.iter().filter_map(|key| Some(format!(" {key}={}", text_of(key)?)));
-        let error = text_of("error").map(|error| format!(": {error}"));
-        return telling.chain(error).fold(line.text.trim_end().to_owned(), |text, part| text + &part);
-    }
-    let value = |keys: [&str; 2]| {
+    // The reader of JSON stops at the first cut of a shortened line, so later fields are searched by their keys.
+    let value = |keys: &[&str]| {
         let (_, rest) = keys.iter().find_map(|key| text.split_once(&format!("\"{key}\":")))?;
         Some(quoted(rest).unwrap_or_else(|| rest.trim_start_matches('"').into()))
     };
-    match (value(["msg", "@message"]), value(["error", "err"])) {
+    let error = || value(&["error", "err"]);
+
+    if line.stamp.is_some() && !line.text.starts_with('{') && !line.text.trim().is_empty() {
+        let text_of = |key: &str| line.fields.text(key);
+        let telling = TELLING.iter().filter_map(|key| Some(format!(" {key}={}", text_of(key)?)));
+        let error = match text_of("error") {
+            None if line.is_cut => error().map(|error| format!(": {error}")),
+            error => error.map(|error| format!(": {error}")),
+        };
+        return telling.chain(error).fold(line.text.trim_end().to_owned(), |text, part| text + &part);
+    }
+    match (value(&["msg", "@message", "message"]), error()) {
         (Some(message), Some(error)) => format!("{message}: {error}"),
         (Some(message), None) => message.into(),
         (None, _) => text.to_owned(),

@@ -68,6 +68,21 @@ mod tests {
     use super::*;
 
     #[test]
+    fn the_message_of_a_shortened_line_has_both_ends_wherever_the_cut_falls() {
+        for (before, inside) in (0..400).step_by(7).flat_map(|before| [0, 200, 700].map(|inside| (before, inside))) {
+            let (padding, path) = ("a".repeat(before), "b".repeat(inside));
+            let start = r#"{"level":"fatal","ts":"2026-05-04T09:00:31.100Z","caller":"etcdmain/etcd.go:204""#;
+            for text in [
+                format!(r#"{start},"id":"{padding}","msg":"failed to save","error":"write {path}: disk full"}}"#),
+                format!(r#"{start},"msg":"failed to save","id":"{padding}","error":"write {path}: disk full"}}"#),
+            ] {
+                let message = crate::explain::read::message::message(&quote(&Line::read(&text), SHOWN));
+                assert!(message.starts_with("failed to save") && message.ends_with("disk full"), "{text}: {message}");
+            }
+        }
+    }
+
+    #[test]
     fn a_long_line_keeps_its_message_and_its_error() {
         let filler = "é".repeat(700);
         for text in [

@@ -2,13 +2,14 @@
 
 use super::cluster::{host_name, names};
 use super::plan::Plan;
-use super::{etcd, hashicorp, machine, network, recovery, timeouts};
+use super::{etcd, hashicorp, machine, manual, network, recovery, timeouts};
 use crate::explain::model::fault::{Fault, Health, Manner};
 use crate::explain::model::system::System;
 
 /// The logs can't tell a frozen server from a dead one.
 pub(super) const RESUME: &str =
     "Look for a server that should run but doesn't answer: resume its machine or process, or check its network.";
+pub(super) const AS_BEFORE: &str = "Use the same data folder and address as before. Skip a server that already runs.";
 
 pub(super) fn advise(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
@@ -18,7 +19,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     match *cluster.fault {
         Fault::Unknown => {}
         Fault::Planned | Fault::Passed => planned(plan),
-        Fault::Down if cluster.manner == Some(Manner::NeverJoined) => recovery::undo_addition(plan),
+        Fault::Down if cluster.manner == Some(Manner::NeverJoined) => never_joined(plan),
         Fault::Down => down(plan),
         Fault::Sealed | Fault::TooManySealed => sealed(plan),
 
@@ -72,7 +73,7 @@ fn down(plan: &mut Plan<'_>) {
         Health::BadData => false,
     });
     if !away.is_empty() {
-        plan.resume(&away, "Use the same data folder and address as before. Skip a server that already runs.");
+        plan.resume(&away, AS_BEFORE);
     } else if cluster.serves {
         plan.say("The cluster has a leader again. Check that all servers run.");
     }
@@ -92,15 +93,20 @@ fn down(plan: &mut Plan<'_>) {
     }
 
     if !cluster.serves && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
-        plan.say(
-            "If no majority can ever return, keep the data folders that are left. Give the list of members to \
-             raftarium advise, and name the lost servers with --down. It prints the steps to a new cluster, which can \
-             lose the last writes.",
-        );
+        manual::refer_to_advise(plan);
     }
     if cluster.settings.voters == Some(2) {
         plan.say("Then run three servers: two tolerate no failure.");
     }
+}
+
+/// Adds the steps for a single server whose second voter never answered. The removal of that voter would need its vote.
+fn never_joined(plan: &mut Plan<'_>) {
+    if !plan.cluster.serves {
+        plan.start(&plan.cluster.affected(), " at its registered address", "Its vote is needed, even to remove it.");
+        manual::refer_to_advise(plan);
+    }
+    plan.say("Next time, add a server without a vote first: as a learner, or as a non-voter. Promote it when it runs.");
 }
 
 fn sealed(plan: &mut Plan<'_>) {

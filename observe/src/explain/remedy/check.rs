@@ -33,7 +33,7 @@ pub(super) fn before(procedure: Procedure, cluster: &Cluster<'_>, who: &str) -> 
             &format!("Check the fault of {who}"),
             "If all of them have the same leader, and the same Raft index after a write, stop here",
         ),
-        Procedure::Force | Procedure::Restore => ask_each(
+        Procedure::Force => ask_each(
             cluster,
             "Check that the cluster is still down",
             "If a majority of the voters has a leader and your data, stop here",

@@ -155,7 +155,7 @@ pub(super) fn host_name(member: &Member) -> Option<Word> {
 /// Returns a member that the operator has to choose.
 pub(super) fn placeholder(name: &str) -> Member {
     let (name, settings) = (name.to_owned(), BTreeMap::new());
-    Member { name, id: None, address: None, settings, health: Health::Unknown, affected: false, led_last: false }
+    Member { name, id: None, address: None, settings, health: Health::Unknown, affected: false }
 }
 
 pub(super) fn has(members: &[&Member], member: &Member) -> bool {

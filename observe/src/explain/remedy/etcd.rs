@@ -4,12 +4,12 @@ mod quota;
 mod values;
 
 pub(super) use self::quota::quota;
-use self::values::{client, entry, id, listener, own_name, peer_url, registered};
+use self::values::{entry, id, listener, own_name, peer_url, registered};
 pub(super) use self::values::{etcdctl, flags};
 use super::cluster::{Cluster, Host, host_name, name, names, placeholder, wal};
 use super::manual;
 use super::plan::{Plan, Procedure};
-use super::recovery::{self, Program, SINCE_SNAPSHOT};
+use super::recovery::{self, Program};
 use super::shell::{Command, Word, sh};
 use crate::explain::model::fault::{Fault, Health, Member};
 
@@ -54,66 +54,34 @@ impl Program for Etcd {
         let with = flags(cluster, &[("initial-cluster-state", Word::own("existing")), ("initial-cluster", list)]);
         plan.start(&[member], &format!(" with {with}"), &note);
     }
-
-    /// `--force-new-cluster` can drop an entry from the log that the database has applied. New members then lack the
-    /// entry, and differ silently. A restored database reaches them as a whole.
-    fn force(&self, plan: &mut Plan<'_>, member: &Member, loses: &str) {
-        let text = "restore its database as a new cluster of one";
-        restore(plan, member, Procedure::Force, text, &format!("{loses}, and all keys of the v2 API"));
-    }
-
-    fn restore(&self, plan: &mut Plan<'_>, member: &Member) {
-        if *plan.cluster.fault == Fault::Damaged {
-            let text = "restore its database into a new folder. If this fails, the database is damaged, too: \
-                        rename the new folder, and restore your newest snapshot or backup instead";
-            let loses = "the last writes, which only the write-ahead log has, and all keys of the v2 API. With a \
-                         snapshot, you lose all later writes";
-            restore(plan, member, Procedure::Force, text, loses);
-        } else {
-            let text = "restore your newest snapshot or backup into a new folder";
-            restore(plan, member, Procedure::Restore, text, SINCE_SNAPSHOT);
-        }
-    }
 }
 
-/// Starts a member as a cluster of one, in a new folder. `Force` takes its own database, and `Restore` a snapshot.
-fn restore(plan: &mut Plan<'_>, member: &Member, procedure: Procedure, text: &str, loses: &str) {
+/// Starts a stopped member as a cluster of one, from the copy of its database.
+///
+/// `--force-new-cluster` can drop an entry from the log that the database has applied. New members then lack the entry,
+/// and differ silently. A restored database reaches them as a whole.
+pub(super) fn force(plan: &mut Plan<'_>, member: &Member) {
     let (cluster, name) = (plan.cluster, name(member));
     let data = cluster.data(member);
-    let (tool, hint) = match cluster.is_at_least([3, 5, 0]) {
-        Some(true) => (sh("etcdutl", &[]), ""),
-        Some(false) => (client(cluster), ""),
-        None => (sh("etcdutl", &[]), " Before etcd 3.5, etcdctl does this."),
-    };
-    let mut command = match procedure {
-        Procedure::Force => tool.and(" snapshot restore {} --skip-hash-check", &[&data.plus(".copy/member/snap/db")]),
-        _ => tool.and(" snapshot restore SNAPSHOT_FILE", &[]),
-    };
+    let (me, url, folder) = (own_name(member), peer_url(cluster, member), data.plus(".restored"));
 
-    // The caches of Kubernetes must not see the revision go back.
-    if cluster.host == Host::Kubeadm && cluster.is_at_least([3, 5, 10]) == Some(true) {
-        command = command.and(" --bump-revision=1000000000 --mark-compacted", &[]);
-    }
-
+    let restore = sh("etcdutl snapshot restore {} --skip-hash-check", &[&data.plus(".copy/member/snap/db")]);
+    let restore = match entry(cluster, member).and_then(|entry| Word::new(&entry)) {
+        Some(list) => restore.and(" --initial-cluster={}", &[&list]),
+        None => restore.and(" --initial-cluster={}={}", &[&me, &url]),
+    };
     // Another token makes another cluster id, which keeps servers with old data out.
-    let (me, url) = (own_name(member), peer_url(cluster, member));
-    command = match entry(cluster, member).and_then(|entry| Word::new(&entry)) {
-        Some(list) => command.and(" --initial-cluster={}", &[&list]),
-        None => command.and(" --initial-cluster={}={}", &[&me, &url]),
-    };
-    command = command.and(" --initial-cluster-token=restored --name={} --initial-advertise-peer-urls={}", &[&me, &url]);
+    let restore = restore
+        .and(" --initial-cluster-token=restored --name={} --initial-advertise-peer-urls={}", &[&me, &url])
+        .and(" --data-dir={}", &[&folder]);
+    let owner = sh("chown -R --reference={} {}", &[&data, &folder]);
 
-    let mut folders = vec![("data-dir", data.plus(".restored"))];
-    folders.extend(wal(member).map(|wal| ("wal-dir", wal.plus(".restored"))));
-    let mut owner = sh("chown -R --reference={}", &[&data]);
-    for (flag, folder) in &folders {
-        command = command.and(" --{}={}", &[&Word::own(flag), folder]);
-        owner = owner.and(" {}", &[folder]);
-    }
-    plan.risk(procedure, &[member], format!("On {name}, {text}.{hint}"), [command, owner], loses);
+    let text = format!("On {name}, restore its database as a new cluster of one. Before etcd 3.5, etcdctl does this.");
+    let loses = format!("the writes that {name} lacks, or doesn't know to be committed, and all keys of the v2 API");
+    plan.risk(Procedure::Force, &[member], text, [restore, owner], loses);
 
-    let note = format!("Keep this setting. A container needs the new folder as a volume. {}", unforce(cluster, member));
-    plan.start(&[member], &format!(" with {}", flags(cluster, &folders)), &note);
+    let with = format!(" with {}", flags(cluster, &[("data-dir", folder)]));
+    plan.start(&[member], &with, "Keep this setting. A container needs the new folder as a volume.");
     recovery::show_members(plan, Some(member), format!("Wait until {name} is healthy."));
 }
 
@@ -184,7 +152,7 @@ pub(super) fn address(plan: &mut Plan<'_>) {
             "Set --initial-advertise-peer-urls and --listen-peer-urls of {} to an address that the others reach.",
             names(&moved)
         ));
-        recovery::rebuild(plan, &[]);
+        manual::refer_to_advise(plan);
     } else {
         for member in moved {
             let url = registered(cluster, member).unwrap_or_else(|| Word::own("OLD_PEER_URL"));

@@ -3,8 +3,9 @@
 use serde_json::json;
 
 use super::cluster::{Cluster, name, names};
+use super::manual;
 use super::plan::{Plan, Procedure};
-use super::recovery::{self, Program, SINCE_SNAPSHOT};
+use super::recovery::{self, Program};
 use super::shell::{Command, Word, sh};
 use crate::explain::model::fault::{Fault, Manner, Member};
 use crate::explain::model::system::System;
@@ -16,7 +17,6 @@ pub(super) struct Tool {
     list: &'static str,
     /// Removes the member `{}`.
     remove: &'static str,
-    restore: &'static str,
     /// The folder of Raft, inside the data folder.
     raft: &'static str,
     /// The place of a server's ID.
@@ -31,7 +31,6 @@ pub(super) fn tool(system: System) -> Option<Tool> {
             state: "consul info",
             list: "consul operator raft list-peers -stale",
             remove: "consul operator raft remove-peer -id={}",
-            restore: "consul snapshot restore SNAPSHOT_FILE",
             raft: "/raft",
             id: "the setting node_id, or else the file node-id of the data folder",
             advertise: "advertise_addr",
@@ -40,7 +39,6 @@ pub(super) fn tool(system: System) -> Option<Tool> {
             state: "nomad agent-info",
             list: "nomad operator raft list-peers -stale",
             remove: "nomad operator raft remove-peer -peer-id={}",
-            restore: "nomad operator snapshot restore SNAPSHOT_FILE",
             raft: "/server/raft",
             id: "the file server/node-id of the data folder",
             advertise: "advertise.rpc",
@@ -49,7 +47,6 @@ pub(super) fn tool(system: System) -> Option<Tool> {
             state: "vault status",
             list: "vault operator raft list-peers",
             remove: "vault operator raft remove-peer {}",
-            restore: "vault operator raft snapshot restore -force SNAPSHOT_FILE",
             raft: "/raft",
             id: "the setting node_id, or else the file node-id of the data folder",
             advertise: "cluster_addr",
@@ -58,8 +55,6 @@ pub(super) fn tool(system: System) -> Option<Tool> {
             state: "curl HTTP_URL/status",
             list: "curl HTTP_URL/nodes",
             remove: "curl -XDELETE HTTP_URL/remove -d {}",
-            restore: "curl -XPOST HTTP_URL/db/load -H 'Content-Type: application/octet-stream' \
-                      --data-binary @SNAPSHOT_FILE",
             raft: "/raft",
             id: "the flag -node-id",
             advertise: "-raft-adv-addr",
@@ -117,104 +112,48 @@ impl Program for Tool {
             }
             _ => {
                 plan.start(&[member], "", "Its bootstrap_expect must not be 1.");
-                join_gossip(plan, &[member]);
+                join_gossip(plan, member);
             }
         }
-    }
-
-    fn force(&self, plan: &mut Plan<'_>, member: &Member, _: &str) {
-        self.write_peers(plan, &[member]);
-    }
-
-    fn restore(&self, plan: &mut Plan<'_>, member: &Member) {
-        let cluster = plan.cluster;
-        if cluster.system == System::Nomad && cluster.is_at_least([1, 9, 0]) != Some(true) {
-            let keys = cluster.data(member).plus("/server/keystore");
-            let copy = sh("mkdir -p NEW_DATA_DIR/server && cp -a {} NEW_DATA_DIR/server", &[&keys]);
-            let action = "copy the keys of variables, if there are any. Snapshots before Nomad 1.9 lack them.";
-            plan.run(&[member], format!("On {}, {action}", name(member)), [copy]);
-        }
-
-        let alone = if has_gossip(cluster) { ", and with bootstrap_expect=1" } else { "" };
-        let with = format!(" with NEW_DATA_DIR as its data folder{alone}");
-        plan.start(&[member], &with, "Keep the new folder from now on, and leave the old one as it is.");
-        log_in(plan, member);
-
-        let text = format!(
-            "On {}, restore your newest snapshot or backup. Afterwards, the original keys and tokens count again.",
-            name(member)
-        );
-        plan.risk(Procedure::Restore, &[member], text, [sh(self.restore, &[])], SINCE_SNAPSHOT);
-
-        // Until a restart, Vault asks for the number of temporary keys, and the others stay in bootstrap mode.
-        let with = if has_gossip(cluster) { " with its usual bootstrap_expect" } else { "" };
-        plan.restart(&[member], with, "Wait first until its log shows that the restore has ended.");
-        recovery::show_members(plan, Some(member), "Wait until the cluster has a leader.");
     }
 }
 
 impl Tool {
-    /// Replaces the list of members on these servers, and starts them.
-    fn write_peers(&self, plan: &mut Plan<'_>, members: &[&Member]) {
-        let cluster = plan.cluster;
-        let peers = Vec::from_iter(members.iter().map(|member| peer(cluster, member)));
-        let peers = Word::or(Some(&json!(peers).to_string()), "PEERS_JSON");
+    /// Starts a stopped member as a cluster of one, with its own data.
+    pub(super) fn force(&self, plan: &mut Plan<'_>, member: &Member) {
+        let peers = Word::or(Some(&json!([peer(member)]).to_string()), "PEERS_JSON");
 
-        let mut text = format!("On {}, write a new list of members.", names(members));
+        let mut text = format!("On {}, write a new list of members.", name(member));
         if peers.raw().contains("ADDRESS_OF_") {
             text += " An address is the host with the port of Raft, and not the port for clients.";
         }
         if peers.raw().contains("ID_OF_") {
             text += &format!(" A server's ID is in {}.", self.id);
         }
-        let write = sh("echo {} > {}", &[&peers, &cluster.data(members[0]).plus(self.raft).plus("/peers.json")]);
-        let loses =
-            format!("the writes that never reached {}. Writes that weren't committed can appear", names(members));
-        plan.risk(Procedure::Force, members, text, [write], loses);
+        let write = sh("echo {} > {}", &[&peers, &plan.cluster.data(member).plus(self.raft).plus("/peers.json")]);
+        let loses = format!("the writes that never reached {}. Writes that weren't committed can appear", name(member));
+        plan.risk(Procedure::Force, &[member], text, [write], loses);
 
-        plan.resume(members, "");
-        if members.len() > 1 && has_gossip(cluster) {
-            join_gossip(plan, members);
-        }
-        recovery::show_members(plan, Some(members[0]), "Wait until the cluster has a leader.");
+        plan.resume(&[member], "");
+        recovery::show_members(plan, Some(member), "Wait until the cluster has a leader.");
     }
 }
 
 /// Returns a member's entry in peers.json. The word for a missing value has the member's name in it.
-fn peer(cluster: &Cluster<'_>, member: &Member) -> serde_json::Value {
-    let has_moved = member.affected && matches!(cluster.fault, Fault::Moved | Fault::LocalAddress);
+fn peer(member: &Member) -> serde_json::Value {
     let known_or = |value: Option<&str>, missing: &str| {
         let word = value.and_then(Word::new).unwrap_or_else(|| Word::label(&format!("{missing}_OF_{}", member.name)));
         word.raw().replace('"', "?")
     };
 
-    let address = if has_moved { None } else { member.address.as_deref() };
-    json!({ "id": known_or(member.id.as_deref(), "ID"), "address": known_or(address, "ADDRESS"), "non_voter": false })
+    let (id, address) = (known_or(member.id.as_deref(), "ID"), known_or(member.address.as_deref(), "ADDRESS"));
+    json!({ "id": id, "address": address, "non_voter": false })
 }
 
-/// Gets the right to restore a snapshot into a new cluster, which has none of the old keys and tokens.
-fn log_in(plan: &mut Plan<'_>, member: &Member) {
-    let (action, commands): (_, &[_]) = match plan.cluster.system {
-        System::Vault => (
-            "initialize Vault. Then unseal it and log in with the temporary keys.",
-            &["vault operator init", "vault operator unseal", "vault login"],
-        ),
-        System::Nomad => {
-            ("make a temporary token if ACLs are on. Put its secret ID into NOMAD_TOKEN.", &["nomad acl bootstrap"])
-        }
-        System::Consul => (
-            "make a temporary token if ACLs are on. Put its secret ID into CONSUL_HTTP_TOKEN.",
-            &["consul acl bootstrap"],
-        ),
-        _ => return,
-    };
-    plan.on(&[member], action, commands);
-}
-
-fn join_gossip(plan: &mut Plan<'_>, members: &[&Member]) {
+fn join_gossip(plan: &mut Plan<'_>, member: &Member) {
     let join =
         if plan.cluster.system == System::Consul { "consul join OTHER_HOST" } else { "nomad server join OTHER_HOST" };
-    plan.on(members, "join the other servers, unless retry_join does it.", &[join]);
+    plan.on(&[member], "join the other servers, unless retry_join does it.", &[join]);
 }
 
 /// Adds the steps for servers that the gossip of Consul or Nomad refuses. Their data is intact.
@@ -286,17 +225,7 @@ fn register(plan: &mut Plan<'_>, tool: Tool, moved: &[&Member]) {
         plan.restart(moved, "", "Take one server at a time.");
         recovery::show_members(plan, None, "Check that the list of members shows the right addresses.");
     } else {
-        list_anew(plan, tool);
-    }
-}
-
-/// Replaces the list of members without a majority. All servers keep their data only if the logs name just the voters.
-fn list_anew(plan: &mut Plan<'_>, tool: Tool) {
-    let cluster = plan.cluster;
-    let intact = cluster.intact(&[]);
-    if cluster.settings.voters == Some(intact.len()) && intact.len() == cluster.members.len() {
-        tool.write_peers(plan, &intact);
-    } else {
-        recovery::rebuild(plan, &[]);
+        manual::refer_to_advise(plan);
+        plan.say("A new cluster needs the new addresses, so correct them in the list of members first.");
     }
 }

@@ -1,13 +1,11 @@
-//! The procedures of k3s and RKE2, which add and remove etcd's members themselves. See their guide "etcd-snapshot".
+//! The procedures of k3s and RKE2, which add and remove etcd's members themselves.
 
 use super::cluster::{Cluster, name, setting};
 use super::etcd::Etcd;
 use super::plan::{Plan, Procedure};
-use super::recovery::{Program, SINCE_SNAPSHOT};
+use super::recovery::Program;
 use super::shell::{Command, Word, sh};
 use crate::explain::model::fault::Member;
-
-const USUAL_FLAGS: &str = "Add its usual flags, and take \"server\" out of its settings.";
 
 pub(super) struct K3s {
     pub(super) program: Word,
@@ -52,19 +50,5 @@ impl Program for K3s {
             self.folder.plus("/token")
         );
         plan.start(&[member], &format!(" with --server=https://{host}:{port} --token=TOKEN"), &note);
-    }
-
-    fn force(&self, plan: &mut Plan<'_>, member: &Member, loses: &str) {
-        let text = format!("On {}, reset the cluster to this one member. {USUAL_FLAGS}", name(member));
-        plan.risk(Procedure::Force, &[member], text, [sh("{} server --cluster-reset", &[&self.program])], loses);
-        plan.start(&[member], "", "");
-    }
-
-    fn restore(&self, plan: &mut Plan<'_>, member: &Member) {
-        let text =
-            format!("On {}, restore the newest snapshot of db/snapshots, or a backup. {USUAL_FLAGS}", name(member));
-        let restore = sh("{} server --cluster-reset --cluster-reset-restore-path=SNAPSHOT_FILE", &[&self.program]);
-        plan.risk(Procedure::Restore, &[member], text, [restore], SINCE_SNAPSHOT);
-        plan.start(&[member], "", "");
     }
 }

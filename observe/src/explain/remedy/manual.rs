@@ -1,8 +1,8 @@
-//! The remedy for input that shows too little for a plan: one check, and the maker's manual.
+//! Names the place to go when logs aren't enough for a plan: `raftarium advise`, or the maker's manual.
 
 use super::check;
 use super::cluster::{Cluster, Host, names};
-use super::plan::Procedure;
+use super::plan::{Plan, Procedure};
 use super::shell::Command;
 use crate::explain::model::step::Step;
 use crate::explain::model::system::System;
@@ -14,17 +14,43 @@ pub(super) fn steps(cluster: &Cluster<'_>) -> Vec<Step> {
 
     let next = format!(
         "These logs show too little of the cluster for steps that change data or members. Run raftarium explain with \
-         the whole logs of all servers. Or copy the data folders, and follow {}.",
+         the whole logs of all servers, or raftarium advise with the list of members. Or copy the data folders, and \
+         follow {}.",
         name(cluster)
     );
     vec![Step { commands, ..Step::new(&check.text) }, Step::new(&next)]
+}
+
+/// Adds the last resort for a cluster without a majority.
+pub(super) fn refer_to_advise(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    let follow = format!("Before you change any data, copy the folders, and then follow {}.", name(cluster));
+    let plan_of_advise = "It prints the steps to a new cluster, which can lose the last writes.";
+
+    let next = match (&cluster.host, cluster.system) {
+        _ if cluster.left(&[]) == 0 => format!("These logs show no server with intact data. {follow}"),
+        (Host::K3s { .. }, _) | (_, System::Rqlite | System::HashiCorp) => {
+            format!("It tells whether a majority is left, but has no commands for this program. {follow}")
+        }
+        (Host::Kubeadm, _) => format!(
+            "{plan_of_advise} The caches of Kubernetes must not see the revision go back, so read about \
+             --bump-revision in etcd's guide “Disaster recovery”."
+        ),
+        (Host::Plain, _) => plan_of_advise.to_owned(),
+    };
+    plan.say(format!(
+        "If no majority can ever return, keep the data folders that are left. Give the list of members to raftarium \
+         advise, and name the lost servers with --down. {next}"
+    ));
 }
 
 /// Returns the part of the maker's manual that replaces a member, or recovers a cluster.
 pub(super) fn name(cluster: &Cluster<'_>) -> &'static str {
     match (&cluster.host, cluster.system) {
         (Host::K3s { .. }, _) => "the manual of k3s or RKE2 on resetting and restoring the cluster",
-        (_, System::Etcd) => "the manual of etcd (“Runtime reconfiguration”), or of the program that manages it",
+        (_, System::Etcd) => {
+            "the manual of etcd (“Runtime reconfiguration” and “Disaster recovery”), or of the program that manages it"
+        }
         (_, System::Consul) => "the manual of Consul on disaster recovery",
         (_, System::Vault) => "the manual of Vault on recovering from a lost quorum",
         (_, System::Nomad) => "the manual of Nomad on outage recovery",

@@ -1,7 +1,7 @@
 //! The builder of a remedy.
 //!
 //! Only [`Plan::risk`] adds a step that removes or forces something. It copies the servers' data first, and makes
-//! [`Plan::finish`] put a check before all other steps. So no remedy can forget either.
+//! [`Plan::finish`] put a check before all steps except the start of stopped servers. So no remedy can forget either.
 //!
 //! A plan that changes data or members is printed only if the input shows the voters and the program. Otherwise,
 //! [`Plan::finish`] replaces it with one check and the name of the maker's manual.
@@ -21,10 +21,8 @@ use crate::explain::model::words::list;
 pub(super) enum Procedure {
     /// A server leaves its data behind, and joins again.
     Replace,
-    /// Servers form a new cluster from their own data.
+    /// A server forms a new cluster from its own data.
     Force,
-    /// A server forms a new cluster from a snapshot.
-    Restore,
     /// etcd drops the old revisions of its keys.
     Compact,
 }
@@ -32,6 +30,10 @@ pub(super) enum Procedure {
 pub(super) struct Plan<'a> {
     pub(super) cluster: &'a Cluster<'a>,
     steps: Vec<Step>,
+    /// The number of steps that come before the check.
+    before_check: usize,
+    /// The procedure whose check the plan needs.
+    check: Option<Procedure>,
     /// The servers that these steps have stopped, and not started again.
     stopped: BTreeSet<String>,
     copied: BTreeSet<String>,
@@ -46,18 +48,21 @@ pub(super) struct Plan<'a> {
 impl<'a> Plan<'a> {
     pub(super) fn new(cluster: &'a Cluster<'a>) -> Self {
         let [stopped, copied, at_risk] = Default::default();
-        Self { cluster, steps: Vec::new(), stopped, copied, procedures: Vec::new(), at_risk, is_withheld: false }
+        let (steps, procedures) = (Vec::new(), Vec::new());
+        Self { cluster, steps, before_check: 0, check: None, stopped, copied, procedures, at_risk, is_withheld: false }
     }
 
     pub(super) fn finish(mut self) -> Vec<Step> {
         if self.is_withheld {
-            return manual::steps(self.cluster);
+            self.steps.truncate(self.before_check);
+            self.steps.extend(manual::steps(self.cluster));
+            return self.steps;
         }
 
-        if let Some(&first) = self.procedures.first() {
-            let check = check::before(first, self.cluster, &list(&self.at_risk));
+        if let Some(procedure) = self.check {
+            let check = check::before(procedure, self.cluster, &list(&self.at_risk));
             self.run(&[], check.text, check.commands);
-            self.steps.rotate_right(1);
+            self.steps[self.before_check..].rotate_right(1);
         }
 
         let untried = !tried::was_carried_out(self.cluster, &self.procedures);
@@ -67,6 +72,16 @@ impl<'a> Plan<'a> {
     /// Gives up the plan, because the input shows too little for it.
     pub(super) fn withhold(&mut self) {
         self.is_withheld = true;
+    }
+
+    /// Puts the check after the steps so far. They must be harmless even if the diagnosis is wrong.
+    pub(super) fn check_from_here(&mut self) {
+        self.before_check = self.steps.len();
+    }
+
+    /// Asks for the check of this procedure, unless the plan already has a check.
+    pub(super) fn require_check(&mut self, procedure: Procedure) {
+        self.check.get_or_insert(procedure);
     }
 
     /// Announces a step that changes data or members.
@@ -110,6 +125,7 @@ impl<'a> Plan<'a> {
         loses: impl Into<String>,
     ) {
         self.require_setup();
+        self.require_check(procedure);
         self.procedures.push(procedure);
         self.at_risk.extend(on.iter().map(|member| name(member)));
         self.copy(on);

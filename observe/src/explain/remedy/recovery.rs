@@ -1,11 +1,12 @@
-//! Chooses the way back from bad data. With a majority, the bad members are replaced. Without one, a single server
-//! forms a new cluster, from its own data or from a snapshot, and the others join it.
+//! Chooses the way back from bad data. With a majority, the bad members are replaced. Without one, the remedy only
+//! protects the real data, and names `raftarium advise`.
 
-use super::advice::RESUME;
+use super::advice::{AS_BEFORE, RESUME};
 use super::cluster::{Cluster, Host, has, name, names};
 use super::etcd::Etcd;
 use super::hashicorp::tool;
 use super::k3s::K3s;
+use super::manual;
 use super::plan::{Plan, Procedure};
 use super::shell::Command;
 use crate::explain::model::fault::{Fault, Health, Member};
@@ -24,15 +25,7 @@ pub(super) trait Program {
     /// Lets a member without data join the `present` ones. `None` in place of a member that the logs don't name. This
     /// needs a majority.
     fn join(&self, plan: &mut Plan<'_>, member: &Member, present: &[Option<&Member>]);
-    /// Starts a stopped member as a cluster of one, with its own data.
-    fn force(&self, plan: &mut Plan<'_>, member: &Member, loses: &str);
-    /// Starts a stopped member as a cluster of one from a snapshot, and keeps its data.
-    fn restore(&self, plan: &mut Plan<'_>, member: &Member);
 }
-
-pub(super) const SINCE_SNAPSHOT: &str = "all writes since the snapshot";
-pub(super) const KEEP_OFF: &str = "Keep all other servers off. With their old data, they can form a second cluster.";
-pub(super) const ADD_MORE: &str = "Add each further server as a new member, with an empty data folder.";
 
 /// Returns `None` if the logs show only HashiCorp's library, and not the program around it.
 pub(super) fn program(cluster: &Cluster<'_>) -> Option<Box<dyn Program>> {
@@ -70,6 +63,11 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
             .say("Before a removed server can join again, the others need a leader. Then run raftarium explain.");
     }
 
+    // With other faults, the bad servers run and vote. They must stop first, or a leader without the data can win.
+    if *cluster.fault == Fault::Damaged {
+        start_others(plan, &bad);
+        plan.check_from_here();
+    }
     if has_others {
         protect_real_data(plan, &bad);
     }
@@ -81,7 +79,30 @@ pub(super) fn recover(plan: &mut Plan<'_>) {
         ));
     }
 
-    if has_majority { replace(plan, &bad) } else { rebuild(plan, &bad) }
+    if has_majority { replace(plan, &bad) } else { without_majority(plan, &bad) }
+}
+
+/// Starts the servers with usable data that are down. If a running server has no leader, unknown ones can be down, too.
+fn start_others(plan: &mut Plan<'_>, bad: &[&Member]) {
+    let mut away = plan.cluster.intact(bad);
+    let lacks_votes = !plan.cluster.serves && away.iter().any(|member| member.health == Health::Runs);
+    away.retain(|member| member.health == Health::Down || (member.health == Health::Unknown && lacks_votes));
+
+    if !away.is_empty() {
+        plan.resume(&away, AS_BEFORE);
+    }
+}
+
+/// Adds the steps for a cluster whose intact servers are no majority, as far as the logs show.
+fn without_majority(plan: &mut Plan<'_>, bad: &[&Member]) {
+    let intact = plan.cluster.intact(bad);
+    plan.require_check(Procedure::Force);
+
+    if *plan.cluster.fault != Fault::Damaged && intact.iter().any(|member| member.health == Health::Down) {
+        plan.stop(bad, "");
+        plan.wake(&intact);
+    }
+    manual::refer_to_advise(plan);
 }
 
 /// Adds the steps for servers that run outside the cluster. Only the operator knows whether that is intended.
@@ -146,7 +167,7 @@ pub(super) fn replace(plan: &mut Plan<'_>, bad: &[&Member]) {
     if cluster.has_twin && !intact.is_empty() {
         plan.stop(&intact, "Writes stop for a moment, but the leader must forget the entries that the copy confirmed.");
         plan.resume(&intact, "");
-    } else {
+    } else if *cluster.fault != Fault::Damaged {
         plan.wake(&intact);
     }
     require_majority(plan, &intact);
@@ -164,7 +185,13 @@ pub(super) fn replace(plan: &mut Plan<'_>, bad: &[&Member]) {
     join(plan, &*program, bad, present);
 }
 
-fn join<'a>(plan: &mut Plan<'_>, program: &dyn Program, members: &[&'a Member], mut present: Vec<Option<&'a Member>>) {
+/// Lets these members join one after the other, without their old data.
+pub(super) fn join<'a>(
+    plan: &mut Plan<'_>,
+    program: &dyn Program,
+    members: &[&'a Member],
+    mut present: Vec<Option<&'a Member>>,
+) {
     for &member in members {
         rejoin(plan, program, member, &present);
         present.push(Some(member));
@@ -188,63 +215,4 @@ pub(super) fn rejoin(plan: &mut Plan<'_>, program: &dyn Program, member: &Member
     let commands = program.aside(plan.cluster, member);
     plan.risk(Procedure::Replace, &[member], format!("On {name}, move the old data aside."), commands, loses);
     program.join(plan, member, present);
-}
-
-/// Adds the steps for a single server whose second voter never answered. The removal of that voter would need its vote.
-pub(super) fn undo_addition(plan: &mut Plan<'_>) {
-    let cluster = plan.cluster;
-    let new = names(&cluster.affected());
-    let old = cluster.those(|member| member.led_last && !member.affected);
-
-    if let (&[old], Some(program)) = (&old[..], program(cluster))
-        && cluster.size() == 2
-        && !cluster.serves
-    {
-        plan.say(format!("If {new} can run at its registered address, start it there, and skip the other steps."));
-        plan.stop(&[old], &format!("Keep {new} stopped."));
-        program.force(plan, old, &format!("the writes that {} doesn't know to be committed", name(old)));
-    }
-    plan.say("Next time, add a server without a vote first: as a learner, or as a non-voter. Promote it when it runs.");
-}
-
-/// Builds a new cluster from one server, because no majority can return.
-pub(super) fn rebuild(plan: &mut Plan<'_>, bad: &[&Member]) {
-    let cluster = plan.cluster;
-    let Some(program) = program(cluster) else { return plan.withhold() };
-    let all = cluster.those(|_| true);
-    let has_survivor = cluster.left(bad) > 0;
-    let has_unnamed = cluster.size() > all.len();
-
-    // Only the last leader surely has all committed entries. An earlier one is no better than a follower.
-    let candidates = if has_survivor { cluster.intact(bad) } else { bad.to_vec() };
-    let Some(&kept) = candidates.iter().find(|member| member.led_last).or(candidates.first()) else {
-        return plan.withhold();
-    };
-
-    if cluster.left(bad) > 1 {
-        let reason = if kept.led_last { "the last leader" } else { "which is a guess" };
-        plan.say(format!(
-            "Choose the intact server with the highest Raft index. These steps take {}, {reason}. If you choose \
-             another, swap the names, addresses, IDs and folders in all commands.",
-            name(kept)
-        ));
-    }
-
-    let others = cluster.those(|member| !has(&[kept], member));
-    plan.stop(&all, "");
-    if has_unnamed {
-        plan.say(KEEP_OFF);
-    }
-    plan.copy(&[&[kept], &others[..]].concat());
-
-    if has_survivor || matches!(cluster.fault, Fault::OtherCluster | Fault::Forced) {
-        program.force(plan, kept, &format!("the writes that {} lacks, or doesn't know to be committed", name(kept)));
-    } else {
-        program.restore(plan, kept);
-    }
-
-    join(plan, &*program, &others, vec![Some(kept)]);
-    if has_unnamed {
-        plan.say(ADD_MORE);
-    }
 }

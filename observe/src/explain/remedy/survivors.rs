@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::cluster::Cluster;
+use super::cluster::{Cluster, name};
 use super::plan::Plan;
-use super::recovery::{self, ADD_MORE, KEEP_OFF};
+use super::{etcd, hashicorp, recovery};
 use crate::explain::model::fault::{Fault, Health, Member, Situation};
 use crate::explain::model::step::Step;
 use crate::explain::model::system::System;
@@ -75,10 +75,32 @@ pub fn recover(software: Software, survivors: &[Survivor]) -> Vec<Step> {
 
     let cluster = Cluster::new(&Fault::Down, &situation);
     let mut plan = Plan::new(&cluster);
-    plan.say(KEEP_OFF);
-    recovery::rebuild(&mut plan, &[]);
-    plan.say(ADD_MORE);
+    rebuild(&mut plan);
     plan.finish()
+}
+
+/// Builds a new cluster from the first member, and lets the others join it.
+fn rebuild(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    let all = cluster.those(|_| true);
+    let (Some(program), Some((&kept, others))) = (recovery::program(cluster), all.split_first()) else { return };
+
+    plan.say("Keep all other servers off. With their old data, they can form a second cluster.");
+    if !others.is_empty() {
+        plan.say(format!(
+            "Choose the intact server with the highest Raft index. These steps take {}, which is a guess. If you \
+             choose another, swap the names, addresses, IDs and folders in all commands.",
+            name(kept)
+        ));
+    }
+    plan.copy(&all);
+
+    match hashicorp::tool(cluster.system) {
+        Some(tool) => tool.force(plan, kept),
+        None => etcd::force(plan, kept),
+    }
+    recovery::join(plan, &*program, others, vec![Some(kept)]);
+    plan.say("Add each further server as a new member, with an empty data folder.");
 }
 
 /// Returns the steps against a fault in the data of etcd. The commands ask the first server.
@@ -110,13 +132,5 @@ fn member(survivor: &Survivor) -> Member {
         ("advertise-client-urls", survivor.client_url.clone()),
     ]);
     let (id, address) = (Some(survivor.id.clone()), Some(survivor.address.clone()));
-    Member {
-        name: survivor.name.clone(),
-        id,
-        address,
-        settings,
-        health: Health::Runs,
-        affected: false,
-        led_last: false,
-    }
+    Member { name: survivor.name.clone(), id, address, settings, health: Health::Runs, affected: false }
 }

@@ -103,7 +103,6 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
             _ => Health::Unknown,
         },
         affected: state.is_uppercase(),
-        led_last: false,
     };
     Situation {
         version: version.map(str::to_owned),
@@ -155,11 +154,13 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
     let is_split = matches!(fault, Fault::EmptyMajority | Fault::Forced)
         && count(&|member| member.affected && member.health == Health::BadData) > 0;
     let voters = settings.voters.unwrap_or(members.len());
-    let with_data = count(&|member| !(member.affected && situation.manner == Some(Manner::NeverJoined)));
 
     let opening = steps.first()?;
-    let only_looks = opening.commands.iter().all(|line| LOOKS.iter().any(|look| line.contains(look)));
-    let is_checked = opening.text.contains("stop here") && !opening.commands.is_empty() && only_looks;
+    let starts = |step: &&Step| step.text.contains(advice::AS_BEFORE) || step.text.contains("unseal Vault");
+    let is_checked = steps.iter().find(|step| !starts(step)).is_some_and(|check| {
+        let only_looks = check.commands.iter().all(|line| LOOKS.iter().any(|look| line.contains(look)));
+        check.text.contains("stop here") && !check.commands.is_empty() && only_looks
+    });
     if opening.text.starts_with("If ") || opening.text.contains("next step") {
         return Some("the first step stands alone");
     }
@@ -187,7 +188,10 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
         let is_risky = forces || moves || has(&REMOVES) || has(&["compaction "]);
         let needs_check = is_risky || step.loses.is_some() || takes_away(&step.text);
         let laws = [
-            (needs_check && !is_checked, "a remedy that removes or forces anything begins with a check"),
+            (
+                needs_check && !is_checked,
+                "a remedy that removes or forces anything only starts servers before its check",
+            ),
             (is_risky && step.loses.is_none(), "a risky step names its loss"),
             (step.loses.is_some() && (named.is_empty() || !named.is_subset(&copied)), "a loss comes after the copy"),
             ((moves || has(&["cp -a"])) && !named.is_subset(&stopped), "only a stopped server's data is touched"),
@@ -196,7 +200,7 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
             (moves && settings.voters == Some(1) && members.len() == 1, "the only server keeps its folder"),
             (has(&["--force-new-cluster="]), "etcd's members can differ after --force-new-cluster"),
             (forces && *serves && !is_split, "a cluster that serves needs no recovery"),
-            (forces && copied.len() < with_data, "all servers are stopped and copied before force"),
+            (forces && copied.len() < members.len(), "all servers are stopped and copied before force"),
         ];
         if let Some((_, law)) = laws.into_iter().find(|(is_broken, _)| *is_broken) {
             return Some(law);
@@ -223,13 +227,7 @@ fn details(fault: &Fault) -> &'static [fn(&mut Situation)] {
         Fault::Forgot => &[|_| {}, |it| it.has_twin = true],
         Fault::Moved => &[|_| {}, |it| it.manner = Some(Manner::OtherId), |it| it.has_twin = true],
         Fault::SlowDatabase => &[|_| {}, |it| it.manner = Some(Manner::Defragmented)],
-        Fault::Down => &[
-            |_| {},
-            |it| {
-                it.manner = Some(Manner::NeverJoined);
-                it.members.iter_mut().for_each(|member| member.led_last = !member.affected);
-            },
-        ],
+        Fault::Down => &[|_| {}, |it| it.manner = Some(Manner::NeverJoined)],
         _ => &[|_| {}],
     }
 }
@@ -250,7 +248,11 @@ fn check_laws(states: &[String], every: usize) {
                 for detail in details(fault) {
                     let mut situation = situation.clone();
                     detail(&mut situation);
-                    assert_laws(fault, &situation, &steps(fault, &situation));
+                    let steps = steps(fault, &situation);
+                    assert_laws(fault, &situation, &steps);
+
+                    let rebuilds = |line: &String| FORCES.iter().any(|word| line.contains(word));
+                    assert!(!steps.iter().flat_map(|step| &step.commands).any(rebuilds), "{}", text(&steps));
                 }
             }
         }
@@ -341,7 +343,7 @@ fn each_known_fault_has_steps_that_fit_a_terminal() {
             let text = text(&steps);
             // A long flag can't be broken either.
             assert!(
-                text.lines().all(|line| line.len() <= 80 || is_command(line) || !line.trim().contains(' ')),
+                text.lines().all(|line| line.chars().count() <= 80 || is_command(line) || !line.trim().contains(' ')),
                 "{text}"
             );
         }
@@ -363,19 +365,20 @@ fn remedies_follow_the_version_and_the_settings() {
     };
     // The fault, the cluster, a text that the remedy has, and one that it lacks.
     let cases = [
-        (Fault::Damaged, etcd("3.5.16", "B"), "etcdutl snapshot restore /data.copy/member/snap/db", "member remove"),
-        (Fault::Damaged, etcd("3.4.23", "B"), "`etcdctl snapshot restore", "etcdutl"),
-        (Fault::Damaged, etcd("3.4.23", "B"), "If this fails, the database is damaged, too: rename", "member remove"),
-        (Fault::Forgot, etcd("3.3.25", "B"), "ETCDCTL_API=3 etcdctl snapshot restore SNAPSHOT_FILE", "snap/db"),
+        (Fault::Damaged, etcd("3.5.16", "B"), "no server with intact data", "member remove"),
         (Fault::Damaged, etcd("3.5.16", "rBr"), "--endpoints=http://10.0.0.1:2379 member remove b1", "force"),
-        (Fault::Damaged, etcd("3.5.16", "dBr"), "Stop b. Start a.", "force"),
-        (Fault::Damaged, etcd("3.5.16", "BBr"), "On c, restore its database as a new cluster", "member remove"),
+        (Fault::Damaged, etcd("3.5.16", "dBr"), "already runs. Check the fault of b", "force"),
+        (Fault::Damaged, etcd("3.5.16", "dBB"), "Start a.", "Stop"),
+        (Fault::Forgot, etcd("3.5.16", "dBr"), "Stop b. Start a.", "force"),
+        (Fault::Forgot, etcd("3.5.16", "dBB"), "Stop b and c. Start a.", "member remove"),
+        (Fault::Damaged, etcd("3.5.16", "BBr"), "raftarium advise, and name the lost servers", "member remove"),
         (Fault::EmptyMajority, etcd("3.5.16", "BBr"), "Stop a and b. The real data is on c", "member remove"),
         (Fault::Forced, etcd("3.5.16", "Bdd"), "Stop a. The real data is on b and c", "restore"),
         (Fault::Damaged, with("wal-dir", "/wal/", "rBr"), "cp -a /wal/. /wal.copy", "//wal"),
         (Fault::Damaged, with("advertise-client-urls", "https://a:1", "rBr"), "--cacert=CA_FILE", "kubernetes"),
-        (Fault::Damaged, situation(INSTALLS[5], "BBr"), "k3s server --cluster-reset`", "snapshot restore"),
-        (Fault::Damaged, situation(INSTALLS[7], "BBr"), "> /data/raft/peers.json", "remove-peer"),
+        (Fault::Damaged, situation(INSTALLS[5], "BBr"), "manual of k3s", "prints the steps"),
+        (Fault::Damaged, situation(INSTALLS[3], "BBr"), "--bump-revision", "You lose"),
+        (Fault::Damaged, situation(INSTALLS[7], "BBr"), "raftarium advise", "remove-peer"),
         (Fault::Removed, Situation { serves: true, ..etcd("3.5.16", "rD") }, "member add b", "member remove"),
         (Fault::OtherCluster, etcd("3.5.16", "B"), "show too little", "restore"),
         (Fault::OtherCluster, etcd("3.5.16", "Brr"), "Check that your real data is on b and c", "restore"),
@@ -404,7 +407,6 @@ fn remedies_follow_the_version_and_the_settings() {
 #[test]
 fn remedies_have_the_files_and_commands_of_their_program() {
     let [k3s, consul, vault, nomad] = [INSTALLS[5], INSTALLS[6], INSTALLS[7], INSTALLS[8]];
-    let new_nomad = INSTALLS[11];
     let other_id = |install| Situation { manner: Some(Manner::OtherId), ..situation(install, "RRR") };
     let refused = Situation { refused: ["192.0.2.9".to_owned()].into(), ..situation(ETCD, "R") };
 
@@ -412,12 +414,9 @@ fn remedies_have_the_files_and_commands_of_their_program() {
     let cases = [
         (Fault::Moved, other_id(nomad), "the file server/node-id", "node_id"),
         (Fault::Moved, other_id(vault), "the setting node_id", "server/"),
-        (Fault::Moved, situation(vault, "RRR"), r#""address":"ADDRESS_OF_b","id":"b1""#, "HOST:PORT"),
+        (Fault::Moved, situation(vault, "RRR"), "raftarium advise", "You lose"),
         (Fault::Moved, Situation { has_twin: true, ..situation(consul, "R") }, "Rename a", "advertise"),
-        (Fault::Damaged, situation(new_nomad, "BBB"), "`nomad acl bootstrap`. On a, restore", "keystore"),
-        (Fault::Damaged, situation(new_nomad, "BBB"), "Restart a with its usual bootstrap_expect", "keystore"),
-        (Fault::Damaged, situation(nomad, "BBB"), "cp -a DATA_DIR/server/keystore NEW_DATA_DIR/server", "unseal"),
-        (Fault::Damaged, situation(vault, "BBB"), "SNAPSHOT_FILE`. Restart a.", "bootstrap"),
+        (Fault::Damaged, situation(nomad, "BBB"), "the manual of Nomad", "You lose"),
         (Fault::Damaged, situation(k3s, "Brr"), "--token=TOKEN", "member add"),
         (Fault::Damaged, situation(INSTALLS[10], "Brr"), "the manual of the program", "You lose"),
         (Fault::Certificate(Failure::OtherName), refused, "On 192.0.2.9, where", "On a,"),
@@ -433,7 +432,7 @@ fn remedies_have_the_files_and_commands_of_their_program() {
 
 #[test]
 fn an_unknown_setup_gets_one_check_and_the_manual() {
-    for (install, states) in INSTALLS.iter().flat_map(|install| ["B", "Brr", "BBr"].map(|states| (*install, states))) {
+    for (install, states) in INSTALLS.iter().flat_map(|install| ["Brr", "BBrrr"].map(|states| (*install, states))) {
         let steps = steps(&Fault::Damaged, &Situation { shows_setup: false, ..situation(install, states) });
 
         let [check, manual] = &steps[..] else { panic!("{}", text(&steps)) };
@@ -468,11 +467,17 @@ fn a_remedy_that_we_have_never_carried_out_says_so() {
 }
 
 #[test]
-fn a_new_cluster_from_another_server_than_the_last_leader_is_called_a_guess() {
-    for (leader, words) in [(4, "take e, the last leader"), (0, "take d, which is a guess")] {
-        let mut situation = situation(INSTALLS[0], "BBBrr");
-        situation.members[leader].led_last = true;
-        let remedy = remedy(Fault::Damaged, &situation);
-        assert!(remedy.contains(words), "{remedy}");
+fn an_unknown_setup_still_gets_the_start_of_a_stopped_server() {
+    let remedy = remedy(Fault::Damaged, &Situation { shows_setup: false, ..situation(ETCD, "Bdr") });
+    assert!(remedy.starts_with("Start b.") && remedy.contains("raftarium advise"), "{remedy}");
+}
+
+#[test]
+fn a_list_of_members_gets_the_plan_for_a_new_cluster() {
+    let survivors = ["a", "b"].map(|name| Survivor { name: name.to_owned(), ..Survivor::default() });
+
+    for (software, words) in [(Software::Etcd, "On a, restore its database"), (Software::Vault, "ADDRESS_OF_a")] {
+        let remedy = paragraph(&recover(software, &survivors));
+        assert!(remedy.contains(words) && remedy.contains("take a, which is a guess"), "{remedy}");
     }
 }

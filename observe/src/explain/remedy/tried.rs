@@ -23,9 +23,7 @@ pub(super) fn was_carried_out(cluster: &Cluster<'_>, procedures: &[Procedure]) -
 fn has_procedure(cluster: &Cluster<'_>, procedure: Procedure) -> bool {
     match cluster.system {
         System::Etcd => matches!(procedure, Procedure::Replace | Procedure::Force),
-        // An older release needs its keys copied.
-        System::Nomad => procedure != Procedure::Restore || cluster.is_at_least([1, 9, 0]) == Some(true),
-        System::Consul | System::Vault => true,
+        System::Consul | System::Vault | System::Nomad => true,
         System::Rqlite | System::HashiCorp => false,
     }
 }

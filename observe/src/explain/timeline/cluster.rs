@@ -1,9 +1,11 @@
 //! The whole cluster as the logs show it: its servers, their leaders and their settings.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::explain::model::fact::Fact;
 use crate::explain::model::incident::Settings;
+use crate::explain::model::meaning::Meaning;
+use crate::explain::model::names::is_id;
 use crate::explain::model::record::Record;
 use crate::explain::model::release::{Occasion, Release};
 use crate::explain::model::server::ServerId;
@@ -36,6 +38,8 @@ pub(crate) struct Cluster {
     election: Option<Duration>,
     /// The lines about members, in order of time. Each address is there once, with its last line.
     pub(crate) membership: Vec<Record>,
+    /// The servers that the cluster has removed for good, with the time of the removal.
+    removals: BTreeMap<ServerId, Moment>,
     sizes: Sizes,
 }
 
@@ -52,6 +56,7 @@ impl Cluster {
         Self {
             history: History::new(&servers, &clocks),
             membership: membership(&servers),
+            removals: removals(&servers),
             sizes: Sizes::new(&servers),
             span: servers.span(),
             release: Release::new(system, version(&servers)),
@@ -68,6 +73,19 @@ impl Cluster {
         // After a failed election, a server has asked all others for votes, so the logs name every voter.
         let names_all = self.history.leaders.last().is_none_or(|last| last.to < self.span.end);
         self.sizes.voters(at, names_all.then(|| self.servers.count()))
+    }
+
+    /// Whether the cluster had removed this server by this time, and never added it again.
+    pub(crate) fn has_removed(&self, server: ServerId, at: Moment) -> bool {
+        self.removals.get(&server).is_some_and(|removal| *removal <= at)
+    }
+
+    /// Whether the last list of voters has this server. Without a list, any server can be a voter.
+    pub(crate) fn lists(&self, server: ServerId) -> bool {
+        let mut lists = self.membership.iter().rev();
+        let voters = lists.find_map(|line| if let Fact::Voters(voters) = &line.fact { Some(voters) } else { None });
+
+        voters.is_none_or(|voters| voters.iter().any(|voter| self.servers.find(voter) == Some(server)))
     }
 
     /// Returns the members that have no log. A removed server is no member.
@@ -155,6 +173,33 @@ fn membership(servers: &Servers) -> Vec<Record> {
     let mut kept: Vec<Record> = all.into_iter().rev().filter(is_wanted).cloned().collect();
     kept.reverse();
     kept
+}
+
+/// Finds the removed servers. A forced server removes all others, but they are still the real cluster.
+fn removals(servers: &Servers) -> BTreeMap<ServerId, Moment> {
+    if servers.records().any(|line| line.fact == Fact::Forced) {
+        return BTreeMap::new();
+    }
+
+    // etcd repeats old removals at each start, so the first line counts.
+    let mut ids: BTreeMap<&str, Moment> = BTreeMap::new();
+    for line in servers.records() {
+        if let Fact::Removed(id) = &line.fact {
+            ids.entry(id).and_modify(|first| *first = line.at.min(*first)).or_insert(line.at);
+        }
+    }
+
+    servers.iter().filter_map(|(place, server)| Some((place, removal(server, &ids)?))).collect()
+}
+
+/// Returns when a server lost the last of its IDs, or else was told of its removal and never worked again.
+fn removal(server: &Server, removed_ids: &BTreeMap<&str, Moment>) -> Option<Moment> {
+    let ids = server.names.iter().filter(|name| is_id(name));
+    let times: Option<Vec<Moment>> = ids.map(|id| removed_ids.get(&**id).copied()).collect();
+
+    let last_lines = server.records.iter().rev().take_while(|line| !matches!(line.fact, Fact::Healthy | Fact::Leads));
+    let told = last_lines.filter(|line| line.fact == Fact::Says(Meaning::Removed)).last();
+    times.into_iter().flatten().max().or(told.map(|line| line.at))
 }
 
 /// Returns the election timeout, if a line names it or lets it be measured.

@@ -49,9 +49,16 @@ impl Trouble {
     }
 }
 
-/// Returns all troubles in order of time.
-pub(crate) fn find(cluster: &Cluster) -> Vec<Trouble> {
-    let mut troubles = longest(outages(cluster), cluster);
+/// All troubles of a cluster.
+pub(crate) struct Troubles {
+    /// The troubles that get a cause, in order of time.
+    pub(crate) picked: Vec<Trouble>,
+    /// The shorter troubles of logs that have too many.
+    pub(crate) skipped: Vec<Trouble>,
+}
+
+pub(crate) fn find(cluster: &Cluster) -> Troubles {
+    let Troubles { picked: mut troubles, mut skipped } = longest(outages(cluster), cluster);
 
     // The window of an outage ends at its neighbours.
     for place in 0..troubles.len() {
@@ -62,16 +69,19 @@ pub(crate) fn find(cluster: &Cluster) -> Vec<Trouble> {
             Span { start: (start - BEFORE).max(before).min(start), end: (end + AFTER).min(after).max(end) };
     }
 
-    troubles.extend(longest(episodes(cluster, &troubles), cluster));
+    let lesser = longest(episodes(cluster, &troubles), cluster);
+    troubles.extend(lesser.picked);
+    skipped.extend(lesser.skipped);
+
     troubles.sort_by_key(|trouble| trouble.span(cluster));
-    troubles
+    Troubles { picked: troubles, skipped }
 }
 
-fn longest(mut troubles: Vec<Trouble>, cluster: &Cluster) -> Vec<Trouble> {
+fn longest(mut troubles: Vec<Trouble>, cluster: &Cluster) -> Troubles {
     troubles.sort_by_key(|trouble| (trouble.to.is_some(), -trouble.span(cluster).length()));
-    troubles.truncate(MOST);
+    let skipped = troubles.split_off(troubles.len().min(MOST));
     troubles.sort_by_key(|trouble| trouble.span(cluster));
-    troubles
+    Troubles { picked: troubles, skipped }
 }
 
 /// Joins the gaps, and the times in which a leader took no writes.

@@ -10,7 +10,7 @@ pub(in crate::explain::remedy) fn flags(cluster: &Cluster<'_>, flags: &[(&'stati
     flags.iter().map(|(flag, value)| format!("{start}{flag}={value}")).collect::<Vec<_>>().join(" ")
 }
 
-pub(super) fn client(cluster: &Cluster<'_>) -> Command {
+fn client(cluster: &Cluster<'_>) -> Command {
     sh(if cluster.is_at_least([3, 4, 0]) == Some(true) { "etcdctl" } else { "ETCDCTL_API=3 etcdctl" }, &[])
 }
 
