@@ -22,7 +22,7 @@ struct Gravity {
     /// A fault comes before a planned stop.
     is_fault: bool,
     /// Among planned stops, one whose server isn't back comes first.
-    course: Course,
+    is_lasting_stop: bool,
     /// Differing data comes before an outage, and an outage before trouble on some servers.
     harm: u8,
     /// The length, which counts less if the cause is unknown or only follows from another fault.
@@ -64,11 +64,10 @@ fn gravity(cluster: &Cluster, incident: &Incident, earlier: &[Incident], judged:
         _ => length,
     };
 
-    let (course, cause) = (judged.course, &judged.verdict.cause);
-    let is_unexplained_stop = code == Code::NotInLog && cause.is_stop();
-    let is_kept_stopped = course == Course::FaultLasts && (code == Code::NoFault || is_unexplained_stop);
-    let urgency = if is_kept_stopped { Course::Over } else { course };
-    Gravity { urgency, is_fault: code != Code::NoFault, course, harm, weight }
+    let (course, is_planned) = (judged.course, code == Code::NoFault);
+    let is_stop = is_planned || (code == Code::NotInLog && judged.verdict.cause.is_stop());
+    let urgency = if is_stop && course == Course::FaultLasts { Course::Over } else { course };
+    Gravity { urgency, is_fault: !is_planned, is_lasting_stop: is_planned && course.lasts(), harm, weight }
 }
 
 /// Whether a newer term began this outage, perhaps after a bad link.
