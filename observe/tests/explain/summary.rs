@@ -75,7 +75,9 @@ fn a_finished_incident_never_hides_one_that_lasts(part: Part) {
             let is_down = lasting.iter().any(|incident| incident.to.is_none());
 
             assert!(lasting.is_empty() || main.lasts || main.to.is_none(), "{}: {}", case.name, report.text());
-            assert!(!is_down || main.to.is_none(), "{}: {}", case.name, report.text());
+            // The fault that has led to an open outage can come before that outage, if its servers aren't back.
+            let is_root = main.lasts && !matches!(main.causes[0].code, Code::NoFault | Code::NotInLog);
+            assert!(!is_down || main.to.is_none() || is_root, "{}: {}", case.name, report.text());
             assert!(!is_down || !report.state.contains("has a leader"), "{}: {}", case.name, report.text());
             with_both += usize::from(is_down && report.incidents.iter().any(|one| is_outage(one) && !one.lasts));
         }
