@@ -63,7 +63,8 @@ impl Outline {
         let (own, others) = (self.fields(), other.fields());
         let mut paths = self.pairs().chain(other.pairs()).map(|(path, _)| path);
         let Some(path) = paths.find(|path| own.get(path) != others.get(path)) else {
-            return "a type differs, the elements of a set, or a value that looks the same as text".into();
+            return "a type differs, the elements of a set, or a value with a rounded readable form, such as a size"
+                .into();
         };
 
         let shown = |values: Option<&Vec<&str>>| values.map_or("missing".into(), |values| quoted(&values.join(" ")));

@@ -16,7 +16,9 @@ use crate::machine::StateMachine;
 /// pass over all bytes.
 const SHARES: usize = 8;
 
-const CHANGED: &str = "a value comes back changed, or as another variant";
+/// The reason if the stored tokens come back, but the value doesn't. The original is gone by then, so no field can be named.
+const CHANGED: &str = "a value comes back changed. Look for a type with a rounded readable form, such as a size, and for an \
+                       untagged enum whose variants look alike";
 
 /// The state at one moment. The original can change in the meantime.
 pub(crate) enum Frozen<M: StateMachine> {
@@ -60,7 +62,9 @@ impl<M: StateMachine> Frozen<M> {
             Self::Encoded(encoded) => encoded,
         };
 
-        encoded.read_sessions_back::<M>().map_err(|why| format!("a session keeps an answer: {why}"))?;
+        encoded
+            .read_sessions_back::<M>()
+            .map_err(|why| format!("a session keeps an answer until its next commands or until it expires: {why}"))?;
         if !encoded.comes_back_in_shares::<M>() {
             encoded.read_machine_back::<M>()?;
         }
@@ -93,7 +97,14 @@ impl Encoded {
         let mut rest = &bytes[self.start..];
         let machine = State::<M>::take_own_machine(self.encoding, &mut rest)?;
         let ends_at_time = matches!(postcard::take_from_bytes::<u64>(rest), Ok((_, [])));
-        if self.machine.matches(&machine) && ends_at_time { Ok(()) } else { Err(CHANGED.into()) }
+        if self.machine.matches(&machine) && ends_at_time {
+            return Ok(());
+        }
+
+        // With a limit on memory, the state machine was only decoded. A comparison can name the field.
+        drop(machine);
+        self.encoding.take::<Readable<M>>(&mut &bytes[self.start..], Source::SameVersion)?;
+        Err(CHANGED.into())
     }
 
     /// Compares a state machine whose bytes wait on the disk, with only a share of its elements in memory at a time. False means
@@ -227,6 +238,11 @@ mod tests {
         struct Nested(Option<(Lowercase, Vec<Vec<Lowercase>>)>);
         assert_eq!(save(Nested(Some(names("b")))), Verdict::ReadInShares);
         assert_eq!(save(Nested(Some(names("B")))), Verdict::Refused);
+
+        let state = State::with(Lean(Nested(Some(names("B")))));
+        let refusal =
+            state.freeze(Encoding::Named, &raftarium_kit::Folder::new("lean")).and_then(Frozen::checked).err();
+        assert!(refusal.as_ref().is_some_and(|why| why.contains("[13][17]")), "{refusal:?}");
     }
 
     #[test]
