@@ -86,6 +86,14 @@ fn a_finished_incident_never_hides_one_that_lasts(part: Part) {
 }
 test_in_two_parts!(a_finished_incident_never_hides_one_that_lasts);
 
+/// The starved leader wins another election, and loses its leadership again a second before its log ends.
+#[test]
+fn a_relapse_without_a_known_cause_does_not_hide_the_fault_before_it() {
+    let case = with_seed(13122);
+    let alone = report(&Vec::from_iter(case.files.iter().filter(|(name, _)| name.contains("infra0")).cloned()));
+    assert!(alone.cause.code == Code::LeaderStalled && alone.state.contains("no leader"), "{}", alone.text());
+}
+
 fn no_healed_fault_is_said_to_last(part: Part) {
     /// A server reports a timeout this many seconds after the request.
     const DELAY: f64 = 5.0;

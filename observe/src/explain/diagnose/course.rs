@@ -22,6 +22,8 @@ use crate::moment::{Duration, Moment, Span};
 
 /// No line reports the repair of differing data. An operator needs at least this long for it.
 const REPAIR: Duration = Duration::seconds(600);
+/// A server that is without a leader again within this time after its trouble has never really come back.
+const SETTLING: Duration = Duration::seconds(10);
 
 /// The state of an incident at the end of the logs. Each one is more urgent than those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -102,7 +104,8 @@ fn is_missed_later(case: &Case<'_>, cause: &Candidate<'_>, server: ServerId) -> 
 /// Whether a server still searches a leader. Some followers go quiet without a line when they have found one.
 fn stays_alone(case: &Case<'_>, server: ServerId) -> bool {
     let is_recent = |log: Span| case.cluster.span.end - log.end < case.timing.notice_late;
-    case.is_last() && case.cluster.ends_alone(server) && case.server(server).span.is_some_and(is_recent)
+    let ends_soon = case.is_last() || case.cluster.span.end - case.span.end < SETTLING;
+    ends_soon && case.cluster.ends_alone(server) && case.server(server).span.is_some_and(is_recent)
 }
 
 /// Whether a member doesn't return. One that only the others miss must also have written nothing since then.

@@ -80,8 +80,13 @@ impl<'a> Judged<'a> {
     /// Whether this only shows that the servers of an earlier incident are still away.
     pub(super) fn is_consequence_of(&self, earlier: &Self) -> bool {
         let (cause, root) = (&self.verdict.cause, &earlier.verdict.cause);
-        let absent = self.case.absent.iter().map(|absence| absence.server);
-        let servers = if cause.servers.is_empty() { absent.collect() } else { cause.servers.clone() };
+        let mut servers = cause.servers.clone();
+        if servers.is_empty() {
+            servers.extend(self.case.absent.iter().map(|absence| absence.server));
+        }
+        if servers.is_empty() {
+            servers.extend(self.case.leader());
+        }
 
         let says_less = match cause.depth() {
             Depth::None => root.depth() > Depth::None || !self.harm.is_outage(),
