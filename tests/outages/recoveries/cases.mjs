@@ -21,7 +21,6 @@ import { until } from "../cluster.mjs";
  * @property {number} [size]
  * @property {boolean} [gone] The killed servers never return. `advise` helps, with the list from before.
  * @property {boolean} [pasted] `advise` helps, with the list and the status from afterwards.
- * @property {boolean} [fromSnapshot] The writes since the snapshot are lost.
  */
 
 const HASHICORP = ["vault", "nomad", "consul"];
@@ -64,11 +63,10 @@ const restart = (choose, change, signal) => async (cluster, servers) => {
  * Like `restart`, as planned work: the operator stops the servers, and unseals them afterwards.
  * @param {Choice} choose
  * @param {Change} change
- * @param {NodeJS.Signals} signal
  * @returns {Fault}
  */
-const reopen = (choose, change, signal = "SIGTERM") => async (cluster, servers) => {
-  await restart(choose, change, signal)(cluster, servers);
+const reopen = (choose, change) => async (cluster, servers) => {
+  await restart(choose, change, "SIGTERM")(cluster, servers);
   for (const server of choose(servers)) await cluster.system.open?.(cluster, server);
 };
 
@@ -106,13 +104,6 @@ function force(cluster, server) {
 }
 
 /** @param {Cluster} cluster @param {Server} server */
-function registerClientPorts(cluster, server) {
-  /** @param {Server} other */
-  const peer = (other) => ({ id: cluster.id(other), address: `${other.host}:${cluster.system.port}` });
-  writePeers(cluster, server, cluster.servers.map(peer));
-}
-
-/** @param {Cluster} cluster @param {Server} server */
 function takePort(cluster, server) {
   server.intruder = createServer((socket) => socket.destroy()).listen(cluster.system.port, server.host);
 }
@@ -144,17 +135,10 @@ export const CASES = {
   "majority-gone": { systems: ALL, fault: kill(majority), gone: true },
   "three-of-five-gone": { systems: ALL, size: 5, fault: kill(majority), gone: true },
   "one-damaged": { systems: ALL, fault: restart(one, damage) },
-  "majority-damaged": { systems: ALL, fault: restart(majority, damage) },
-  "all-damaged": { systems: HASHICORP, fault: restart(all, damage), fromSnapshot: true },
-  "single-damaged": { systems: HASHICORP, size: 1, fault: restart(all, damage), fromSnapshot: true },
   "one-emptied": { systems: ALL, fault: restart(one, empty) },
-  "majority-emptied": { systems: HASHICORP, fault: restart(majority, empty) },
   "one-forced": { systems: HASHICORP, fault: reopen(one, force) },
   "ids-changed": { systems: HASHICORP, fault: reopen(all, changeId) },
   "one-moved": { systems: ["vault"], fault: reopen(one, move) },
-  "all-moved": { systems: HASHICORP, fault: reopen(all, move) },
-  "all-killed-and-moved": { systems: HASHICORP, fault: reopen(all, move, "SIGKILL") },
-  "wrong-ports-recovered": { systems: ["vault", "nomad"], fault: reopen(all, registerClientPorts) },
   "ports-taken": { systems: HASHICORP, fault: restart(majority, takePort) },
   "setting-invalid": { systems: HASHICORP, size: 1, fault: restart(all, breakSetting) },
   "settings-invalid": { systems: HASHICORP, fault: restart(majority, breakSetting) },

@@ -43,7 +43,6 @@ export class Cluster {
     this.program = program;
     this.folder = folder;
     this.system = /** @type {System} */ (SYSTEMS[program]);
-    this.snapshot = path.join(folder, "snapshot");
     const servers = Array.from({ length: size }, (_, at) => {
       const [name, host] = [`s${at + 1}`, `10.0.0.${at + 1}`];
       const files = { data: name, config: `${name}.json`, log: `${name}.log` };
@@ -151,14 +150,11 @@ export class Cluster {
     return { output: Buffer.concat(chunks).toString(), works: code === 0 };
   }
 
-  /** Starts the cluster, writes through each server, and saves a snapshot. */
+  /** Starts the cluster, and writes through each server. */
   async begin() {
     await Promise.all(this.servers.map((server) => this.start(server)));
     await this.system.initialize?.(this);
     await this.verify(this.servers);
-
-    const saves = async () => (await this.shell(await this.leader(), `${this.system.save} ${this.snapshot}`)).works;
-    await until("a snapshot is saved", saves);
   }
 
   async leader() {

@@ -190,7 +190,6 @@ export class Operator {
       OTHER_HOST: () => other.host,
       PEER_URL: () => `http://${cluster.address(server)}`,
       QUOTA_BYTES: () => String(2 ** 30),
-      SNAPSHOT_FILE: () => cluster.snapshot,
     };
     return line.replace(/\b([A-Z]+(?:_[A-Z]+)+|NAME)(?:_(s\d)[.\w]*)?\b(?!=3)/g, (_, word, name) => {
       assert.ok(values[word], `${word} has no value in: ${line}`);

@@ -60,10 +60,10 @@ async function paste(cluster) {
 
 /** @param {string} folder @param {string} system @param {string} name */
 async function attempt(folder, system, name) {
-  const { size = 3, fault, gone, pasted, fromSnapshot } = caseOf(name);
+  const { size = 3, fault, gone, pasted } = caseOf(name);
   const cluster = new Cluster(system, size, folder);
   await cluster.begin();
-  if (!fromSnapshot) await cluster.verify(cluster.servers);
+  await cluster.verify(cluster.servers);
 
   const leader = await cluster.leader();
   const { output: list } = await cluster.shell(leader, cluster.system.list);

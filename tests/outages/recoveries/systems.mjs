@@ -25,7 +25,6 @@ import { until } from "../cluster.mjs";
  * @property {(status: Answer, server: Server) => boolean} leads
  * @property {string} list The command that lists the members.
  * @property {RegExp} voter Matches once for each voter in that list.
- * @property {string} save The command that saves a snapshot.
  */
 
 /** @param {string} text */
@@ -76,7 +75,6 @@ const vault = {
   leads: (status) => status.is_self,
   list: "vault operator raft list-peers",
   voter: / true$/gm,
-  save: "vault operator raft snapshot save",
 };
 
 /** @type {System} */
@@ -113,7 +111,6 @@ const nomad = {
   leads: (address, server) => address.startsWith(`${server.host}:`),
   list: "nomad operator raft list-peers -stale",
   voter: / true /g,
-  save: "nomad operator snapshot save",
 };
 
 /** @type {System} */
@@ -149,7 +146,6 @@ const consul = {
   leads: (address, server) => address.startsWith(`${server.host}:`),
   list: "consul operator raft list-peers -stale",
   voter: / true /g,
-  save: "consul snapshot save",
 };
 
 /** @type {System} */
@@ -178,7 +174,6 @@ const etcd = {
   leads: (status) => status.leader === status.header.member_id,
   list: "etcdctl member list",
   voter: /started.* false$/gm,
-  save: "etcdctl snapshot save",
 };
 
 /** @type {Record<string, System>} */
