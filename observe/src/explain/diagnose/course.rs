@@ -22,7 +22,7 @@ use crate::moment::{Duration, Moment, Span};
 
 /// No line reports the repair of differing data. An operator needs at least this long for it.
 const REPAIR: Duration = Duration::seconds(600);
-/// A server that is without a leader again within this time after its trouble has never really come back.
+/// If the logs end without a leader within this time after a server's trouble, that server has never really come back.
 const SETTLING: Duration = Duration::seconds(10);
 
 /// The state of an incident at the end of the logs. Each one is more urgent than those before it.
@@ -104,8 +104,9 @@ fn is_missed_later(case: &Case<'_>, cause: &Candidate<'_>, server: ServerId) -> 
 /// Whether a server still searches a leader. Some followers go quiet without a line when they have found one.
 fn stays_alone(case: &Case<'_>, server: ServerId) -> bool {
     let is_recent = |log: Span| case.cluster.span.end - log.end < case.timing.notice_late;
-    let ends_soon = case.is_last() || case.cluster.span.end - case.span.end < SETTLING;
-    ends_soon && case.cluster.ends_alone(server) && case.server(server).span.is_some_and(is_recent)
+    let is_leaderless = case.cluster.history.leaders.last().is_some_and(|led| led.ended);
+    let is_relapse = is_leaderless && case.cluster.span.end - case.span.end < SETTLING;
+    (case.is_last() || is_relapse) && case.cluster.ends_alone(server) && case.server(server).span.is_some_and(is_recent)
 }
 
 /// Whether a member doesn't return. One that only the others miss must also have written nothing since then.
