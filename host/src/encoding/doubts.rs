@@ -9,7 +9,6 @@
 //!
 //! A name whose value is `None` never counts, because nothing is lost with it.
 
-use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
@@ -24,8 +23,10 @@ pub(crate) struct Doubts {
     /// The first name that no type declares.
     unknown: Option<Unknown>,
     /// The buffered names, by the Rust type that has read them. `None` if nobody will settle them.
-    buffered: Option<BTreeMap<&'static str, BTreeMap<String, Buffered>>>,
+    buffered: Option<ByOwner>,
 }
+
+type ByOwner = BTreeMap<&'static str, BTreeMap<String, Buffered>>;
 
 #[derive(Debug)]
 struct Unknown {
@@ -37,7 +38,7 @@ struct Unknown {
 #[derive(Debug)]
 struct Buffered {
     /// How often the name is stored, less how often it is written again.
-    missing: Cell<i64>,
+    missing: i64,
     /// The number of tokens up to the first use of the name.
     token: u64,
 }
@@ -55,7 +56,7 @@ impl Doubts {
     pub(super) fn add_buffered(&mut self, owner: &'static str, name: &str, token: u64) {
         if let Some(buffered) = &mut self.buffered {
             let names = buffered.entry(without_wrappers(owner)).or_default();
-            *names.entry(name.into()).or_insert(Buffered { missing: 0.into(), token }).missing.get_mut() += 1;
+            names.entry(name.into()).or_insert(Buffered { missing: 0, token }).missing += 1;
         }
     }
 
@@ -80,17 +81,19 @@ impl Doubts {
     }
 }
 
-fn settle_buffered(
-    buffered: BTreeMap<&'static str, BTreeMap<String, Buffered>>,
-    state: &dyn Writable,
-    stored: &[u8],
-) -> Result<(), String> {
+/// Adds `change` to the missing uses of a name in each of these owners.
+fn count(buffered: &mut ByOwner, owners: &[&str], name: &str, change: i64) {
+    let names = buffered.iter_mut().filter(|(owner, _)| owners.contains(owner));
+    names.filter_map(|(_, names)| names.get_mut(name)).for_each(|doubt| doubt.missing += change);
+}
+
+fn settle_buffered(mut buffered: ByOwner, state: &dyn Writable, stored: &[u8]) -> Result<(), String> {
     if buffered.is_empty() {
         return Ok(());
     }
 
     let (mut written_types, mut open_types) = (BTreeSet::new(), vec![]);
-    let mut last_written: Vec<&Buffered> = vec![];
+    let (mut last_name, mut last_owners) = (String::new(), vec![]);
     let mut observer = |part: Part<'_>| {
         match part {
             Part::Start(name) => {
@@ -100,18 +103,18 @@ fn settle_buffered(
             Part::End => _ = open_types.pop(),
             // A buffer also holds the names of the types inside its owner.
             Part::Field(Field { name, .. }) | Part::Name(name) => {
-                let owners = buffered.iter().filter(|(owner, _)| open_types.contains(owner));
-                last_written = owners.filter_map(|(_, names)| names.get(name)).collect();
-                last_written.iter().for_each(|doubt| doubt.missing.update(|missing| missing - 1));
+                count(&mut buffered, &open_types, name, -1);
+                name.clone_into(&mut last_name);
+                last_owners.clone_from(&open_types);
             }
-            Part::NoValue => last_written.iter().for_each(|doubt| doubt.missing.update(|missing| missing + 1)),
+            Part::NoValue => count(&mut buffered, &last_owners, &last_name, 1),
         }
         Treatment::Write
     };
     state.write_with(Writer::new(&mut std::io::sink(), Dialect::Named).observed_by(&mut observer))?;
 
     let kept_types = written_types.into_iter().filter_map(|name| buffered.get(without_wrappers(name)));
-    let lost = kept_types.flatten().filter(|(_, doubt)| doubt.missing.get() > 0);
+    let lost = kept_types.flatten().filter(|(_, doubt)| doubt.missing > 0);
     let Some((token, name)) = lost.map(|(name, doubt)| (doubt.token, name)).min() else { return Ok(()) };
     Err(Place::of(stored, token).explain(format_args!(
         "the new state lacks a stored `{}`. If `migrate` drops it on purpose, read it into a type that the new state doesn't use",
