@@ -83,7 +83,7 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     fn apply(&mut self, command: Self::Command, at: At) -> Self::Answer;
 
     /// Returns a copy of the state for a snapshot, if copies are cheap. Commands then go on while the copy is written. Without
-    /// a copy, they wait until the state is encoded in memory, which takes up to a second for 100 MB.
+    /// a copy, they wait until the state is encoded and hashed, which takes up to two seconds for 100 MB.
     fn copy(&self) -> Option<Self> {
         None
     }
