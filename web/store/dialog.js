@@ -1,5 +1,5 @@
 // @ts-check
-// The dialog "Your work", which saves all work to a file loads such a file, and makes room in a full storage.
+// The dialog "Your work", which saves all work to a file, loads such a file, and makes room in a full storage.
 // All places show the same dialog.
 
 import { addToPage, download, find } from "./dom.js";

@@ -12,11 +12,10 @@ pub(crate) type Stream<'a> = &'a mut dyn Iterator<Item = io::Result<Vec<u8>>>;
 
 enum Source<'de> {
     Whole(&'de [u8]),
-    /// `window` has the bytes that have arrived, without the first `dropped` ones.
+    /// `window` has the bytes that have arrived and may still be needed.
     Parts {
         rest: Stream<'de>,
         window: Vec<u8>,
-        dropped: usize,
     },
 }
 
@@ -36,19 +35,16 @@ impl<'de> Input<'de> {
     }
 
     pub(super) fn parts(rest: Stream<'de>) -> Self {
-        Self::new(Source::Parts { rest, window: vec![], dropped: 0 })
+        Self::new(Source::Parts { rest, window: vec![] })
     }
 
     fn new(source: Source<'de>) -> Self {
         Self { source, offset: 0, lexer: Lexer::default(), peeked: None, taken: 0 }
     }
 
-    /// Returns the number of bytes that were read.
+    /// Returns the number of bytes that were read from a whole input.
     pub(super) const fn position(&self) -> usize {
-        match self.source {
-            Source::Whole(_) => self.offset,
-            Source::Parts { dropped, .. } => dropped + self.offset,
-        }
+        self.offset
     }
 
     /// Returns the number of tokens up to the one that a type has failed at. A type fails at an end if it misses a field.
@@ -102,15 +98,14 @@ impl<'de> Input<'de> {
     }
 
     fn read(&mut self) -> Result<Token, Error> {
-        let (rest, window, dropped) = match &mut self.source {
+        let (rest, window) = match &mut self.source {
             Source::Whole(bytes) => return self.lexer.next(bytes, &mut self.offset).map_err(Error::custom),
-            Source::Parts { rest, window, dropped } => (rest, window, dropped),
+            Source::Parts { rest, window } => (rest, window),
         };
         loop {
             match self.lexer.next(window, &mut self.offset) {
                 Err(BadToken::Incomplete) => {
                     let part = rest.next().ok_or_else(|| Error::custom(BadToken::Incomplete))?;
-                    *dropped += self.offset;
                     window.drain(..std::mem::take(&mut self.offset));
                     window.extend(part.map_err(Error::custom)?);
                 }
