@@ -87,6 +87,20 @@ test("dispatch returns the time, or the things that it has created", () => {
   assert.equal(writes[0]?.done, false);
 });
 
+test("restart undoes a crash, and leaves the cut links", () => {
+  const { sim } = led();
+  sim.isolate(2);
+  sim.crash(2);
+  const { cuts } = sim.view();
+
+  sim.restart(2);
+
+  assert.equal(sim.view().servers[1]?.role, "follower");
+  assert.deepEqual(sim.view().cuts, cuts);
+  assert.throws(() => sim.restart(2), { code: "server-up" });
+  assert.throws(() => sim.restart(9), { code: "unknown-server" });
+});
+
 test("subscribers get each event once and in order, whatever the others do", () => {
   const sim = new Simulation({ seed: 1 });
   const { next } = sim.events();

@@ -3,6 +3,7 @@
 
 import { checker } from "./shell/check.js";
 import { RaftariumError } from "./shell/error.js";
+import { bytesOf } from "./shell/proxy.js";
 import { warnOfUnknownOptions } from "./shell/warn.js";
 
 export { RaftariumError };
@@ -14,8 +15,8 @@ const error = (code, message, given) => new RaftariumError({ code, message, give
 export async function check(recording, options = {}) {
   warnOfUnknownOptions("check", options, ["fields"]);
   const { fields = {} } = options;
-  const bytes = typeof recording === "string" ? new TextEncoder().encode(recording) : recording;
-  if (!(bytes instanceof Uint8Array)) throw error("invalid-argument", "the recording must be a text or a Uint8Array", recording);
+  const bytes = typeof recording === "string" ? new TextEncoder().encode(recording) : bytesOf(recording);
+  if (!bytes) throw error("invalid-argument", "the recording must be a text or a Uint8Array", recording);
   if (typeof fields !== "object" || fields === null) throw error("invalid-argument", "fields must be an object", fields);
   const names = Object.entries(fields).map(([theirs, ours]) => `${theirs}=${ours}`);
   const report = (await checker())(bytes, names);

@@ -3,6 +3,7 @@
 
 import { RaftariumError } from "./shell/error.js";
 import { observe } from "./shell/observe.js";
+import { bytesOf } from "./shell/proxy.js";
 import { warnOfUnknownOptions } from "./shell/warn.js";
 
 export { RaftariumError };
@@ -37,7 +38,7 @@ export async function explain(logs, options = {}) {
   const pairs = named(logs);
   const generated = await observe();
   const names = pairs.map(([name]) => name);
-  const files = pairs.map(([, file]) => (typeof file === "string" ? new TextEncoder().encode(file) : file));
+  const files = pairs.map(([, file]) => bytesOf(file) ?? new TextEncoder().encode(String(file)));
   const lengths = Uint32Array.from(files, (file) => file.length);
   const bytes = new Uint8Array(lengths.reduce((sum, length) => sum + length, 0));
   let end = 0;

@@ -10,6 +10,8 @@ import { Queue } from "./node/queue.js";
 import { prepareState, snapshotBytes } from "./node/snapshots.js";
 import { RaftariumError } from "./shell/error.js";
 import { load } from "./shell/load.js";
+import { acceptProxies, markOriginal } from "./shell/proxy.js";
+import { INSPECT, leaderWords } from "./shell/summary.js";
 import { unpack } from "./shell/unpack.js";
 import { warn } from "./shell/warn.js";
 
@@ -40,6 +42,8 @@ function call(act) {
 }
 
 export class RaftNode {
+  // For consoles. A browser shows only the first few fields.
+  #summary;
   #core;
   #options;
   #disk;
@@ -105,12 +109,15 @@ export class RaftNode {
     this.#core = core;
     this.#options = options;
     this.#disk = new Disk(options.storage, (error) => this.#stop(error));
-    this.#status = call(() => core.status());
+    markOriginal(this);
+    this.#setStatus(call(() => core.status()));
     this.#applied = this.#status.applied;
     const failed = (error) => (this.#core ? this.#stop(error) : this.#harmless(() => Promise.reject(error)));
     this.#queue = new Queue({ id: options.id, clock: options.clock, wake: () => this.#planTurn(), failed });
     // An unhandled rejection would end the process.
     this.#closed.catch(() => {});
+    // A proxy of this server may also wrap this promise, which the inherited method would refuse.
+    Object.defineProperty(this.#closed, "then", { value: this.#closed.then.bind(this.#closed), configurable: true });
     // The caller first receives this object, so that its functions can use it.
     this.#timer = options.clock.setTimeout(() => this.#planTurn(), 0);
   }
@@ -185,6 +192,17 @@ export class RaftNode {
   async close() {
     this.#stop();
     return this.#closed;
+  }
+
+  [INSPECT]() {
+    return `RaftNode { ${this.#summary} }`;
+  }
+
+  #setStatus(status) {
+    this.#status = status;
+    const { role, term, leader, applied } = status;
+    const state = this.#core ? `${role} in term ${term}, ${leaderWords(leader)}` : "closed";
+    this.#summary = `S${this.id}, ${state}, applied ${applied}`;
   }
 
   #hearOfLoss(notice) {
@@ -274,7 +292,7 @@ export class RaftNode {
     if (!this.#core) return;
     this.#setTimer();
     const before = this.#status;
-    this.#status = { ...call(() => this.#core.status()), applied: this.#applied };
+    this.#setStatus({ ...call(() => this.#core.status()), applied: this.#applied });
     if (Object.keys(before).some((key) => String(before[key]) !== String(this.#status[key]))) this.#watch(changed?.());
   }
 
@@ -402,7 +420,7 @@ export class RaftNode {
   #stop(error) {
     if (!this.#core) return;
     this.#core = undefined;
-    this.#status = { ...this.#status, role: "follower", leader: null };
+    this.#setStatus({ ...this.#status, role: "follower", leader: null });
     this.#harmless(() => this.#options.clock.clearTimeout(this.#timer));
     if (error && this.#options.onError) this.#harmless(() => Promise.reject(error));
     else if (error && !this.#isWatched) console.error(`Raft server ${this.id} has stopped:`, error);
@@ -414,3 +432,5 @@ export class RaftNode {
     this.#disk.close().then(() => this.#queue.idle()).then(this.#options.release).then(end, end);
   }
 }
+
+acceptProxies(RaftNode);

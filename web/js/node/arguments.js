@@ -1,6 +1,7 @@
 // Checks the arguments of RaftNode before anything else happens.
 
 import { RaftariumError } from "../shell/error.js";
+import { bytesOf } from "../shell/proxy.js";
 import { warnOfUnknownOptions } from "../shell/warn.js";
 
 const SYSTEM_CLOCK = {
@@ -54,8 +55,8 @@ export function checked(options) {
 }
 
 export function toBytes(given) {
-  if (given instanceof Uint8Array) return given;
-  if (given instanceof ArrayBuffer) return new Uint8Array(given);
+  const bytes = bytesOf(given);
+  if (bytes) return bytes;
   throw invalid("expected bytes: a Uint8Array or an ArrayBuffer", given, "a Uint8Array or an ArrayBuffer");
 }
 

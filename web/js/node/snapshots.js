@@ -9,6 +9,7 @@
 // call of `restore`, which could harm its state.
 
 import { RaftariumError } from "../shell/error.js";
+import { bytesOf } from "../shell/proxy.js";
 import { warn } from "../shell/warn.js";
 
 /** @typedef {Pick<import("../node.js").RaftNodeOptions, "id" | "snapshot" | "restore" | "firstStart">} Program */
@@ -32,12 +33,12 @@ const REBUILD =
   "If your state is only in memory, nothing is wrong, and the first snapshot ends this warning. A state in a file or a database " +
   "gets these commands twice. To repair it, stop the server, and make a copy of its storage and of your state. Reset your state to " +
   "what it was before the first command, and keep the storage. Then start once with `snapshotAfterEntries: 1`, and wait for a write. " +
-  'If that start lacks this warning, see "Upgrade from 0.1.3 or earlier" in the README';
+  'If that start lacks this warning, see "Upgrade from 0.1.3 or earlier" in manual/server.md of this package';
 
 /** Returns the result of `snapshot` as bytes, or throws an error. @param {unknown} given */
 export function snapshotBytes(given) {
-  if (given instanceof Uint8Array) return given;
-  if (given instanceof ArrayBuffer) return new Uint8Array(given);
+  const bytes = bytesOf(given);
+  if (bytes) return bytes;
 
   const allowed = "a Uint8Array or an ArrayBuffer";
   const hint = typeof given === "string" ? ". Convert a text with `new TextEncoder().encode(text)`" : "";

@@ -3,6 +3,8 @@
 
 import { RaftariumError } from "./error.js";
 import { plain } from "./plain.js";
+import { acceptProxies, markOriginal, wrapMembers } from "./proxy.js";
+import { INSPECT, summarize, summaryOf } from "./summary.js";
 
 export class Guard {
   #open = false;
@@ -23,8 +25,21 @@ export class Guard {
 
     class Simulation {
       constructor(...values) {
-        inners.set(this, guard.#call(() => undefined, values, (_, data) => new Inner(...data)));
+        adopt(this, guard.#call(() => undefined, values, (_, data) => new Inner(...data)));
       }
+
+      [INSPECT]() {
+        if (!inners.has(this)) return "Simulation {}";
+        summarize(this);
+        return `Simulation { ${summaryOf(this)} }`;
+      }
+    }
+
+    function adopt(outer, inner) {
+      inners.set(outer, inner);
+      markOriginal(outer);
+      summarize(outer);
+      return outer;
     }
 
     const find = (outer, name) => () => {
@@ -46,19 +61,18 @@ export class Guard {
       return inner;
     };
 
-    wrap(Inner.prototype, Simulation.prototype, (name, member) => {
+    wrapMembers(Inner.prototype, Simulation.prototype, (name, member) => {
       const frees = name === "free" || name === Symbol.dispose;
       return function (...values) {
         if (frees && inners.get(this)?.__wbg_ptr === 0) return undefined;
-        return guard.#call(find(this, String(name)), values, (inner, data) => member.apply(inner, data));
+        const result = guard.#call(find(this, String(name)), values, (inner, data) => member.apply(inner, data));
+        if (frees) summarize(this);
+        return result;
       };
     });
-    wrap(Inner, Simulation, (_, member) => (...values) => {
+    wrapMembers(Inner, Simulation, (_, member) => (...values) => {
       const result = guard.#call(() => Inner, values, (_, data) => member.apply(Inner, data));
-      if (!(result instanceof Inner)) return result;
-      const outer = Object.create(Simulation.prototype);
-      inners.set(outer, result);
-      return outer;
+      return result instanceof Inner ? adopt(Object.create(Simulation.prototype), result) : result;
     });
     const own = Object.create(null, Object.getOwnPropertyDescriptors(Simulation.prototype));
     for (const [name, method] of Object.entries(more(own))) {
@@ -68,6 +82,7 @@ export class Guard {
         return method.apply(this, values);
       };
     }
+    acceptProxies(Simulation);
     return Simulation;
   }
 
@@ -113,19 +128,6 @@ export class Guard {
         { cause: this.#panic },
       );
     }
-  }
-}
-
-// Defines the methods and getters of `from` on `to`.
-function wrap(from, to, around) {
-  for (const name of Reflect.ownKeys(from)) {
-    // Names with underscores are internal to the generated code.
-    if (["constructor", "prototype", "length", "name"].includes(name) || String(name).startsWith("__")) continue;
-    const property = Object.getOwnPropertyDescriptor(from, name);
-    for (const kind of ["value", "get"]) {
-      if (typeof property[kind] === "function") property[kind] = around(name, property[kind]);
-    }
-    Object.defineProperty(to, name, property);
   }
 }
 

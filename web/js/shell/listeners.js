@@ -2,6 +2,7 @@
 // Tells subscribers about new events.
 
 import { RaftariumError } from "./error.js";
+import { summarizeChange } from "./summary.js";
 
 /** @import { ClusterEvent, Simulation } from "../index.js" */
 /** @typedef {{ listener: (event: ClusterEvent) => void, cursor: number }} Subscription */
@@ -24,11 +25,12 @@ export function subscribe(listener) {
   return () => void own.all.delete(subscription);
 }
 
-/** Returns a method that also tells the subscribers. @param {Function} method */
+/** Returns a method that also updates the summary, and tells the subscribers. @param {Function} method */
 export function notifying(method) {
   /** @this {Simulation} @param {unknown[]} values */
   return function (...values) {
     const result = method.apply(this, values);
+    summarizeChange(this);
     Reflect.get(this, CHANGED)?.();
     notify(this);
     return result;

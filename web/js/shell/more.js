@@ -4,6 +4,7 @@ import { address } from "../pkg/address.js";
 import { RaftariumError } from "./error.js";
 import { notifying, subscribe } from "./listeners.js";
 import { creating, short } from "./short.js";
+import { summarizingOnce } from "./summary.js";
 import { sharingViews, viewing } from "./views.js";
 import { warnOfUnknownOptions } from "./warn.js";
 
@@ -37,12 +38,13 @@ function runUntil(condition, options) {
     });
   }
   const start = this.now;
-  const reached = sharingViews(this, () => {
+  const run = () => {
     while (!holds(condition, this)) {
       if (this.now - start >= limit || !this.stepForward()) return false;
     }
     return true;
-  });
+  };
+  const reached = summarizingOnce(this, () => sharingViews(this, run));
   if (reached || !throws) return reached;
   throw new RaftariumError({
     code: "limit-reached",

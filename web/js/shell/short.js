@@ -2,6 +2,7 @@
 // Short calls for the most frequent commands.
 
 import { RaftariumError } from "./error.js";
+import { INSPECT } from "./summary.js";
 import { warnOfUnknownOptions } from "./warn.js";
 
 /** @import { ClientRequest, Command, Op, ReadBy, RequestOptions, Simulation } from "../index.js" */
@@ -59,10 +60,20 @@ function live(now) {
       return "result" in status && status.result.type === "value" ? status.result.value : null;
     },
   };
-  for (const name of Object.keys(now())) {
+  const first = now();
+  for (const name of Object.keys(first)) {
     Object.defineProperty(request, name, { enumerable: true, get: () => Reflect.get(now(), name) });
   }
-  return Object.defineProperty(request, Symbol.for("nodejs.util.inspect.custom"), { value: () => ({ ...request }) });
+  return Object.defineProperty(request, INSPECT, { value: () => inspect(request, first.op), configurable: true });
+}
+
+/** Returns the fields of a live request, or only its operation if its simulation is gone. @param {object} request @param {Op} op */
+function inspect(request, op) {
+  try {
+    return { ...request };
+  } catch (error) {
+    return { op, simulation: Object(error).code };
+  }
 }
 
 /** Returns the number of requests, without the cost of a view. @param {Simulation} sim */
@@ -135,6 +146,11 @@ export const short = {
   },
 
   /** @this {Simulation} @param {number} server */
+  restart(server) {
+    this.dispatch({ type: "restart", server });
+  },
+
+  /** @this {Simulation} @param {number} server */
   isolate(server) {
     this.dispatch({ type: "isolate", server });
   },
@@ -144,7 +160,7 @@ export const short = {
     const { servers, cuts } = this.view({ last: 0 });
     const own = servers.find(({ id }) => id === server);
     // This also refuses an unknown server.
-    if (!own?.role) this.dispatch({ type: "restart", server });
+    if (!own?.role) this.restart(server);
     else if (own.paused) this.dispatch({ type: "resume", server });
     const away = isolated(this);
     const others = cuts.flatMap(({ from, to }) => (from === server ? [to] : to === server ? [from] : []));

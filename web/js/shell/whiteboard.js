@@ -28,7 +28,8 @@ export function ask(given, options) {
 }
 
 /**
- * Adds methods that are not enumerable, so `postMessage` and comparisons see only the data.
+ * Adds methods that are not enumerable, so `postMessage` and comparisons see only the data. They are configurable, because
+ * a proxy must not wrap a constant property.
  *
  * @template {object} Data
  * @template {object} Methods
@@ -36,7 +37,7 @@ export function ask(given, options) {
  * @param {Methods} methods
  */
 function withMethods(data, methods) {
-  for (const [name, value] of Object.entries(methods)) Object.defineProperty(data, name, { value });
+  for (const [name, value] of Object.entries(methods)) Object.defineProperty(data, name, { value, configurable: true });
   return /** @type {Data & Methods} */ (data);
 }
 

@@ -232,8 +232,19 @@ export interface Simulation {
   /** Lets a client read a value, and returns the request. Without `by`, the read goes through the log. */
   read(key: string, options?: RequestOptions & { by?: ReadBy }): LiveRequest;
 
-  /** Crashes a server, like a power cut. */
+  /**
+   * Crashes a server, like a power cut.
+   *
+   * @throws {RaftariumError} `unknown-server`, or `server-down` if it has crashed already.
+   */
   crash(server: ServerId): void;
+
+  /**
+   * Starts a crashed server again from its disk. Unlike {@link rejoin}, this leaves its cut links as they are.
+   *
+   * @throws {RaftariumError} `unknown-server`, or `server-up` if it is running.
+   */
+  restart(server: ServerId): void;
 
   /** Cuts all links between a server and the others. */
   isolate(server: ServerId): void;

@@ -45,7 +45,7 @@ export async function report(found, story, cause, given) {
   const details = { code: "test-failed", message: lines.join("\n"), given: undefined, allowed: undefined };
   const error = new RaftariumError(details, cause === undefined ? undefined : { cause });
   // Test runners print the visible fields of an error, and the recording is long.
-  return Object.defineProperty(error, "failure", { value: failure });
+  return Object.defineProperty(error, "failure", { value: failure, configurable: true });
 }
 
 /** Returns the path of the file. `null` in a browser. @param {Failure} failure @param {string | undefined} path */
