@@ -11,7 +11,7 @@ import { record, start } from "./element/browser.mjs";
 import { importInstalled, installed, repository } from "./harness.mjs";
 
 /** The size limit of the element without the simulation, in bytes. */
-const SIZE_MAX = 22_631;
+const SIZE_MAX = 24_100;
 /** The size limit of the part that the element loads only for a whiteboard, in bytes. */
 const WHITEBOARD_SIZE_MAX = 2_600;
 
@@ -60,8 +60,8 @@ test("the element moves and has colours in browsers without `checkVisibility`", 
   const page = await browser.open("plain.html", { body });
   await status(page).getByText(/leads term/).waitFor();
   const colours = await page.locator("raft-cluster").evaluateAll((elements) =>
-    elements.map(({ shadowRoot }) => getComputedStyle(shadowRoot.querySelector(".disc")).fill));
-  assert.deepEqual(colours, ["rgb(255, 255, 255)", "rgb(32, 38, 45)"]);
+    elements.map((element) => getComputedStyle(element).backgroundColor));
+  assert.deepEqual(colours, ["rgb(247, 247, 245)", "rgb(16, 20, 24)"]);
   assert.deepEqual(page.errors, []);
 });
 
@@ -269,7 +269,7 @@ test("an invalid attribute leads to a message and a warning", async () => {
   const page = await browser.open("plain.html", { body });
   const messages = await page.getByRole("alert").allTextContents();
   assert.match(messages[0], /^servers is "99", but must be 1 to 9\. speed is "0", but must be a number up to 100/);
-  assert.match(messages[1], /^There is no lesson "figure-99"\. The README of raftarium lists all lessons/);
+  assert.match(messages[1], /^There is no lesson "figure-99"\. The file manual\/element\.md of raftarium lists all lessons/);
   assert.equal(messages[2], 'beat is "77", but must be 0 to 7.');
   assert.match(messages[3], /^the seed .* must be/);
   assert.equal(page.warnings.length, 4);
@@ -417,6 +417,29 @@ test("a paused element draws the commands of a script", async () => {
   assert.equal(await page.getByRole("button", { name: /^Restart S2/ }).count(), 1);
   await first(page, ({ simulation }) => simulation.seek(0));
   assert.equal(await page.getByRole("button", { name: /^Restart S2/ }).count(), 0);
+});
+
+test("a browser's console prints the state of a simulation and of a server", async () => {
+  const page = await browser.open("plain.html", { body: '<raft-cluster seed="42" paused></raft-cluster>' });
+  const tools = await page.context().newCDPSession(page);
+  await tools.send("Runtime.enable");
+  // Returns the values that the developer tools show without a click.
+  const print = async (act) => {
+    const [{ args }] = await Promise.all([new Promise((done) => tools.once("Runtime.consoleAPICalled", done)), first(page, act)]);
+    return args[0].preview.properties.map(({ value }) => value).join();
+  };
+
+  assert.match(await print(({ simulation }) => (simulation.advance(500), console.log(simulation))), /seed 42, at 500 ms, leader S\d/);
+  assert.match(await print(({ simulation }) => (simulation.runUntil(() => simulation.now > 2_000), console.log(simulation))), /at 2\d{3}/);
+  assert.match(await print(({ simulation }) => (simulation.free(), console.log(simulation))), /freed/);
+
+  const server = async () => {
+    const { RaftNode } = await import("../node_modules/raftarium/node.js");
+    const storage = { load: async () => null, save: async () => {} };
+    const machine = { apply() {}, snapshot: () => new Uint8Array(), restore() {} };
+    console.log(await RaftNode.start({ id: 1, voters: [1, 2], firstStart: true, storage, send() {}, ...machine }));
+  };
+  assert.match(await print(server), /S1, follower in term 0, no leader/);
 });
 
 test("the element stays within its height, and can hide the logs", async () => {

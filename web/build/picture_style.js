@@ -1,15 +1,8 @@
 // @ts-check
-// Gives the ring and the logs of `<raft-cluster>` the colours and the words of the lab, inside their shadow root.
+// Fits the ring and the logs of `<raft-cluster>` into Build, and styles its captions and marks, inside their shadow root.
 
 export const OWN_STYLE = `
 :host {
-  --back: var(--ground) !important;
-  --disc: inherit !important;
-  --ink: inherit !important;
-  --line: inherit !important;
-  --bad: inherit !important;
-  --dim: var(--muted) !important;
-  --blue: var(--accent) !important;
   justify-content: center;
   padding: 0;
   overflow: visible;
@@ -17,8 +10,6 @@ export const OWN_STYLE = `
   color-scheme: inherit;
   font: inherit;
 }
-
-.t { --edge: light-dark(color-mix(in srgb, var(--term) 83%, #000), var(--term)); }
 
 :host > .stage { flex: 0 1 auto; }
 :host > .logs { display: grid; flex: none; margin-top: 10px; }
@@ -28,10 +19,13 @@ svg { height: auto; min-height: 0; max-height: var(--ring); }
 .caption { fill: var(--dim); font-size: 13px; stroke: var(--back); stroke-width: 4; paint-order: stroke; }
 :is(.leader, .candidate) .caption { fill: var(--ink); font-weight: 650; }
 .absent { opacity: 0.35; }
+/* Here, a halo marks the server that acts, so a leader has no aura. */
+.leader:not(:hover, :focus-visible, .selected) .disc { stroke: none; }
 .halo { stroke-width: 12; opacity: 0.28; }
 .acting .halo { stroke: var(--term); }
 .wrong .halo { stroke: var(--bad); opacity: 0.45; }
-.selected .disc { stroke: var(--blue); stroke-width: 4; }
+.selected .disc { stroke: var(--blue); stroke-width: 4; stroke-opacity: 1; }
+.leader.selected .disc { stroke-width: 14; }
 
 .drawn {
   fill: none;
@@ -42,8 +36,7 @@ svg { height: auto; min-height: 0; max-height: var(--ring); }
   pointer-events: none;
 }
 
-.logs { gap: 3px; overflow: visible; font-size: max(0.82rem, 12px); line-height: 1.05; }
-.row:not(.head) { min-height: 2.5em; }
+.logs { overflow: visible; font-size: max(0.82rem, 12px); line-height: 1.05; }
 small { font-size: 0.92em; }
 .harm { border: 3px solid var(--bad); }
 .harm.known::after { right: -6px; }

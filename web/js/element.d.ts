@@ -17,8 +17,8 @@ export interface RaftClusterAttributes {
   /** Shows buttons to pause, to step back, to start again, and to write a value. */
   controls?: boolean | "";
   /**
-   * A lesson instead of a live cluster: a name such as `figure-8`, or the URL of a scenario. The README of this
-   * package lists the names.
+   * A lesson instead of a live cluster: a name such as `figure-8`, or the URL of a scenario. The file
+   * `manual/element.md` of this package lists the names.
    */
   lesson?: string;
   /**
@@ -42,7 +42,7 @@ export interface RaftClusterEventMap {
   beatchange: CustomEvent<{ beat: number; count: number; text: string }>;
   /**
    * An attribute is invalid, the lesson is missing, the whiteboard is unreadable, or a command is impossible. The element
-   * shows the message, too.
+   * shows the message, too: until the attribute is correct, or until the next command succeeds.
    */
   error: CustomEvent<{ error: Error }>;
 }

@@ -7,7 +7,7 @@ import { createPanel } from "./element/panel.js";
 import { Player } from "./element/player.js";
 import { createRing } from "./element/ring.js";
 import { create } from "./element/source.js";
-import { STYLE } from "./element/style.js";
+import { STYLE, withThemes } from "./element/style.js";
 import { describe, findLeader } from "./element/words.js";
 import { init } from "./index.js";
 
@@ -53,7 +53,7 @@ export class RaftCluster extends Base {
     const root = this.attachShadow({ mode: "open" });
     // Unlike a <style> element, this works with a strict content security policy.
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(STYLE);
+    sheet.replaceSync(withThemes(STYLE));
     root.adoptedStyleSheets = [sheet];
     this.#panel = createPanel(root, {
       play: () => (this.playing = !this.playing),
@@ -66,12 +66,11 @@ export class RaftCluster extends Base {
         else this.playing = true;
       },
       write: () => {
-        const client = (this.#writes % 3) + 1;
         this.#writes += 1;
-        this.#dispatch({ type: "request", client, op: { type: "put", key: "x", value: `${this.#writes}` } });
+        this.#attempt((player) => player.write(`${this.#writes}`));
       },
     });
-    this.#ring = createRing(this.#panel.picture, (command) => this.#dispatch(command));
+    this.#ring = createRing(this.#panel.picture, (command) => this.#attempt((player) => player.dispatch(command)));
     // The browser may still be reading the text of a whiteboard, and a framework may replace it.
     const contents = new MutationObserver(() => {
       if (this.#start && readOptions(this).whiteboard !== this.#whiteboard) this.#replace();
@@ -107,7 +106,7 @@ export class RaftCluster extends Base {
     }
     this.#readOptions();
     if (name === "paused") this.playing = !isOn(this, name);
-    if (name === "beat" && this.#player?.beats) this.#jump((player) => player.choose(after));
+    if (name === "beat" && this.#player?.beats) this.#jump((player) => player.choose(after), "beat");
   }
 
   get simulation() {
@@ -143,6 +142,7 @@ export class RaftCluster extends Base {
     // Until then, the page can set more attributes, and call `init` with its own URL.
     await null;
     if (this.#start !== start) return;
+    for (const source of ["start", "beat", "action"]) this.#panel.showProblem(source);
     this.#readOptions();
     this.#whiteboard = this.#options.whiteboard;
     try {
@@ -155,7 +155,9 @@ export class RaftCluster extends Base {
       this.#free();
       this.#player = player;
     } catch (error) {
-      if (this.#start === start) this.#fail(error, true);
+      if (this.#start !== start) return;
+      this.#free();
+      this.#fail(error, "start");
       return;
     }
     const { sim, beats } = this.#player;
@@ -166,7 +168,7 @@ export class RaftCluster extends Base {
     };
     this.#panel.showUnread(this.#player.shown?.unread);
     this.#panel.reserve(beats ? [CHANGED, ...beats.map(({ text }) => text)] : []);
-    if (beats) this.#attempt((player) => player.choose(this.getAttribute("beat")));
+    if (beats) this.#attempt((player) => player.choose(this.getAttribute("beat")), "beat");
     this.playing = this.#playing ?? !(beats || isOn(this, "paused") || prefersStillness());
     this.#emit("ready", { simulation: sim });
   }
@@ -180,8 +182,8 @@ export class RaftCluster extends Base {
     this.#options = readOptions(this);
     const { lesson, whiteboard, problem } = this.#options;
     this.#panel.showButtons(Boolean(lesson) || whiteboard !== undefined, isOn(this, "controls") || prefersStillness());
-    this.#panel.showProblem("");
-    if (problem) this.#fail(new Error(problem));
+    if (problem) this.#fail(new Error(problem), "options");
+    else this.#panel.showProblem("options");
   }
 
   #animate() {
@@ -202,30 +204,28 @@ export class RaftCluster extends Base {
     this.#frame = requestAnimationFrame(step);
   }
 
-  #jump(action) {
+  #jump(action, source) {
     this.#playing = false;
-    this.#attempt(action);
+    this.#attempt(action, source);
   }
 
-  #dispatch(command) {
-    this.#attempt((player) => player.dispatch(command));
-  }
-
-  // Changes the simulation and draws it. An impossible change leads to a message.
-  #attempt(action) {
+  // Changes the simulation and draws it. An impossible change leads to a message, which the next successful change
+  // removes. With another `source`, such as an attribute, the message stays until a change from that source succeeds.
+  #attempt(action, source = "action") {
     if (!this.#player) return;
     try {
       action(this.#player);
+      this.#panel.showProblem("action");
+      this.#panel.showProblem(source);
     } catch (error) {
       this.#playing = false;
-      this.#fail(error);
+      this.#fail(error, source);
     }
     this.#draw(this.#player);
   }
 
-  #fail(error, isFatal) {
-    if (isFatal) this.#free();
-    this.#panel.showProblem(error.message, isFatal);
+  #fail(error, source) {
+    this.#panel.showProblem(source, error.message);
     console.warn("<raft-cluster>:", error.message, this);
     this.#emit("error", { error });
   }

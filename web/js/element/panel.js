@@ -27,7 +27,8 @@ export function createPanel(root, actions) {
   const write = button("Write", actions.write);
   const bar = make("footer", {}, previous, count, next, ...controls, write);
   const body = make("div", {}, unread, say, make("main", {}, picture, logs), bar);
-  set(next, { class: "main" });
+  const problems = {};
+  for (const main of [next, write]) set(main, { class: "main" });
   const showSteps = (hasSteps) => (previous.hidden = count.hidden = next.hidden = !hasSteps);
   bar.onkeydown = (event) => {
     if (isHidden(bar) || event.altKey || event.ctrlKey || event.metaKey) return;
@@ -48,9 +49,12 @@ export function createPanel(root, actions) {
   return {
     picture,
     logs,
-    showProblem(text, isFatal) {
-      problem.textContent = text;
-      body.hidden = isFatal;
+    // Shows the problem of one source, or removes it. After a problem of the source `start`, there is no cluster to show.
+    showProblem(source, text = "") {
+      if (text === (problems[source] ?? "")) return;
+      problems[source] = text;
+      problem.textContent = Object.values(problems).join(" ").trim();
+      body.hidden = Boolean(problems.start);
     },
     // Names the lines of a whiteboard that its run leaves out.
     showUnread(text = "") {

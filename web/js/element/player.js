@@ -76,6 +76,12 @@ export class Player {
     this.changed = true;
   }
 
+  // Writes `x`. If all clients are busy, the write waits in the simulation's queue.
+  write(value) {
+    this.sim.write("x", value);
+    this.changed = true;
+  }
+
   #findBeat() {
     if (this.sim.now < this.#begin) this.sim.seek(this.#begin);
     if (this.#follows) this.beat = this.beats.findLastIndex((beat) => beat.at <= this.sim.now);

@@ -4,7 +4,7 @@ import { drawDivide, findSides } from "./divide.js";
 import { isHidden, make, set, termClass } from "./dom.js";
 import { findFeat, LASTS } from "./moment.js";
 import { changedQuorum, tally } from "./tally.js";
-import { nameOf, roleOf } from "./words.js";
+import { findLeader, nameOf, roleOf } from "./words.js";
 
 const WIDTH = 360;
 // Messages keep this distance to the right of a link, so that those in opposite directions do not overlap.
@@ -123,8 +123,9 @@ export function createRing(picture, act, { margin = 0 } = {}) {
         server.state = state;
         const kind = roleOf(state);
         const name = nameOf(state);
+        const age = role === "leader" && term < findLeader(view).term ? "old" : "";
         set(server.group, {
-          class: `${kind} ${termClass(term)} ${marks}`,
+          class: `${kind} ${age} ${termClass(term)} ${marks}`,
           "aria-label": spoken ?? (role ? `Crash ${name}, a ${kind} in term ${term}` : `Restart ${name}`),
         });
         server.name.textContent = name;

@@ -26,7 +26,7 @@ async function load(lesson) {
     const scenario = lessons[lesson.replace(/^\d+-/, "")];
     if (scenario) return JSON.stringify(scenario);
   }
-  throw new Error(`There is no lesson "${lesson}". The README of raftarium lists all lessons.`);
+  throw new Error(`There is no lesson "${lesson}". The file manual/element.md of raftarium lists all lessons.`);
 }
 
 // Returns the beats of a scenario: the times at which its texts appear. The first beat is the title.
