@@ -1,6 +1,7 @@
 // Shared by the tests: paths, a check for refusals, and steps through a run.
 
 import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -9,6 +10,10 @@ export const repository = path.resolve(import.meta.dirname, "../../..");
 
 /** The installed package. */
 export const installed = path.join(import.meta.dirname, "node_modules", "raftarium");
+
+/** Returns the paths of the README and the other manuals in the installed package. */
+export const manuals = () =>
+  readdirSync(installed, { recursive: true }).filter((name) => name.endsWith(".md")).map((name) => path.join(installed, name));
 
 /** Imports a file of the package that it doesn't export. On Windows, a path is no valid address of a module. */
 export const importInstalled = (file) => import(pathToFileURL(path.join(installed, file)).href);

@@ -1,4 +1,4 @@
-// The README serves a reader who has only the installed package.
+// The README and the manuals serve a reader who has only the installed package.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
@@ -6,25 +6,24 @@ import path from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { installed, repository } from "./harness.mjs";
+import { installed, manuals, repository } from "./harness.mjs";
 import { brokenLinks, prose } from "./markdown.mjs";
 
-const readme = path.join(installed, "README.md");
 const quoted = (text) => [...text.matchAll(/`([^`\n]+)`/g)].map((match) => match[1]);
 
-test("each link and picture of the README is inside the package", () => {
-  assert.deepEqual(brokenLinks(readme, installed), []);
+test("each link and picture of the manuals is inside the package", () => {
+  assert.deepEqual(manuals().flatMap((page) => brokenLinks(page, installed)), []);
 });
 
-test("the examples and manuals that the README names are in the repository", () => {
-  const paths = quoted(prose(readme)).filter((name) => /^(examples|docs)\//.test(name));
+test("the examples and documents that the manuals name are in the repository", () => {
+  const paths = manuals().map(prose).flatMap(quoted).filter((name) => /^(examples|docs)\//.test(name));
   assert.ok(paths.length > 0);
   assert.deepEqual(paths.filter((name) => !existsSync(path.join(repository, name))), []);
 });
 
-test("the README lists the lessons of the package", async () => {
+test("the manual of the element lists the lessons of the package", async () => {
   const { lessons } = await import(pathToFileURL(path.join(installed, "pkg", "lessons.js")).href);
-  const [section] = /^### Lessons$[^#]*/m.exec(prose(readme));
+  const [section] = /^## Lessons$[^#]*/m.exec(prose(path.join(installed, "manual/element.md")));
   assert.deepEqual(quoted(section).sort(), Object.keys(lessons).sort());
 });
 

@@ -1,4 +1,4 @@
-// Every example in JavaScript of the READMEs runs, and has no errors under `strict` without the types of the DOM.
+// Every example in JavaScript of the READMEs and the package's manuals runs, and has no errors under `strict` without the types of the DOM.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -8,7 +8,7 @@ import { after, test } from "node:test";
 
 import ts from "typescript";
 
-import { installed, repository } from "./harness.mjs";
+import { manuals, repository } from "./harness.mjs";
 import { LIMIT } from "./until.mjs";
 
 const folder = mkdtempSync(path.join(import.meta.dirname, "manual-"));
@@ -42,7 +42,7 @@ function whole(code) {
   return [...before.map(([, text]) => text), code].join("\n");
 }
 
-const examples = [path.join(installed, "README.md"), path.join(repository, "README.md")]
+const examples = [...manuals(), path.join(repository, "README.md")]
   .flatMap((file) => [...readFileSync(file, "utf8").matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1]))
   // `environments` runs the example for Vitest.
   .filter((code) => !code.includes('from "vitest"'))

@@ -52,10 +52,10 @@ for (const [index, [whose, file]] of readmes.entries()) {
   });
 }
 
-test("the commands in the package's README are valid", async () => {
+test("the commands in the manual of the simulation are valid", async () => {
   const { init, Simulation } = await import("raftarium");
   await init();
-  const snippet = snippetWith(readmes[0][1], "setLink");
+  const snippet = snippetWith(path.join(installed, "manual/simulation.md"), "setLink");
   const sim = new Simulation({ seed: 1 });
   new Function("sim", snippet)(sim);
   assert.deepEqual(sim.toJSON().commands.map(({ command }) => command.type), ["partition", "setLink", "healAll"]);

@@ -56,7 +56,7 @@ test("a Node that cannot require ES modules", async () => {
 });
 
 test("the manual's example for Vitest passes", async () => {
-  const manual = readFileSync(path.join(examples, "../../web/js/README.md"), "utf8");
+  const manual = readFileSync(path.join(examples, "../../web/js/manual/simulation.md"), "utf8");
   const code = [...manual.matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1] ?? "").find((text) => text.includes('from "vitest"'));
   const folder = project("manual");
   writeFileSync(path.join(folder, "manual.test.mjs"), code ?? "");
