@@ -101,6 +101,7 @@ test("writes wait while a majority is down, and are committed after its restart"
 
 test("the next successful action removes an error, but not the message about an attribute", async () => {
   const page = await open('lesson="figure-8" speed="0" beat="77" controls');
+  await page.getByRole("button", { name: "Crash S1" }).waitFor();
   const lasting = await problem(page);
   assert.match(lasting, /^speed is "0".* beat is "77"/);
 
