@@ -24,10 +24,10 @@ test("an error shows its line, and a runaway is stopped and explained", async (t
   for (const [text, expected] of [
     ["this.wiat();", /S1 throws an error in onStart\s+TypeError: this.wiat is not a function/],
     ["let x = ;", /The program can't start\s+SyntaxError/],
-    ["while (true) {}", /A loop (never ends|runs too long)/],
-    ["for (;;);", /A loop (never ends|runs too long)/],
-    ["do this.role = 'follower'; while (this.id)", /A loop (never ends|runs too long)/],
-    ["const all = [1]; for (const one of all) all.push(new Array(1e5).fill(one));", /fills the memory/],
+    ["while (true) {}", /was stopped.* Does a loop/],
+    ["for (;;);", /was stopped.* Does a loop/],
+    ["do this.role = 'follower'; while (this.id)", /was stopped.* Does a loop/],
+    ["const all = [1]; for (const one of all) all.push(new Array(1e5).fill(one));", /fill the memory/],
     ["this.onStart();", /Maximum call stack size/],
   ]) {
     await write(inStart(text));

@@ -168,6 +168,13 @@ test("the solution of step 6 loses a committed entry as in Figure 8", async () =
   );
 });
 
+test("two entries with the same command are told apart by their terms", async () => {
+  const newTerm = ["this.log.push(entry)", "this.log.push({ ...entry, term })"];
+  const { sentences } = await failureOf(plant(solutionOf(7), [newTerm]));
+  assert.match(sentences[0], /its entry has term \d+ instead of \d+\.$/);
+  assert.match(sentences.at(-1), /of the terms \d+ and \d+\.$|its entry has term \d+ instead of \d+\.$/);
+});
+
 test("a rare mistake is found by the random runs, at the pace of a slow program with ticks", async () => {
   const {
     sentences,
@@ -223,6 +230,11 @@ test("an outage has its reason", async () => {
       '"follower";\n    this.wait();',
       '"follower";',
       /no leader has stayed\. S\d times out, although it has heard the leader/,
+    ],
+    [
+      "new Set([this.id]);\n    this.wait();",
+      "new Set([this.id]);\n    this.setTimer(200);",
+      /gets only \d of \d votes.* Does each election get a new random timeout\?/,
     ],
     ["this.setTimer(50)", "this.setTimer(400)", /hears nothing from the leader S\d for \d+ ms/],
     [

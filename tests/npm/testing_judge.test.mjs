@@ -209,6 +209,18 @@ test("a Raft that acts at its ticks can miss its duties, and no variable gets th
   }
 });
 
+test("a win without a majority gets the same statement and the same questions, whatever its reason", () => {
+  const oldVotes = ["this.votes = new", "this.votes ??= new"];
+  const smallMajority = ["this.isMajority(this.votes.size)", "$& || (this.currentTerm > 1 && this.votes.size > 1)"];
+  for (const change of [oldVotes, smallMajority]) {
+    const { marks, cause } = new Judge(compile(plant(solutionOf(2), [change]))).direct(scopeOfStep(2));
+    const { sentence, sentences, questions } = cause.scene;
+    assert.deepEqual([sentence, sentences], ["win", ["S1 becomes the leader of term 2 with 2 of 5 votes."]]);
+    assert.match(questions.join(" "), /a new count in each election\? .* more than half of all 5 servers\?$/);
+    assert.equal(marks.find((one) => one.sentence === "newCount").mark, "unjudged");
+  }
+});
+
 test("a random run also traces an error back to nextIndex", async () => {
   const { scene } = await new Judge(compile(plant(solutionOf(5), NO_FLOOR))).random(optionsOf({ step: 5 }));
   assert.deepEqual([scene.sentence, scene.variable], ["backOff", undefined]);

@@ -96,7 +96,7 @@ export type FaultKind = "loss" | "splits" | "crashes" | "delays" | "repeats" | "
 
 /**
  * The progress after the faults, also while one server stays down. It may take ten simulated seconds, or longer with
- * long timeouts:
+ * long timeouts or many commands:
  *
  * - `candidates`: no message arrives, and each server calls elections, at random times;
  * - `leader`: one server leads, and the others follow in its term;

@@ -60,8 +60,10 @@ export class Probe {
     this.#seen = now;
     if (this.#statements > STATEMENTS_MAX)
       throw new Runaway(
-        "A loop never ends, so it was stopped. A handler must not wait: the next event comes only after its end.",
+        "The handler was stopped after a million statements. Does a loop wait for something? " +
+          "The next event comes only after the handler's end.",
       );
-    if (this.#spent > TIME_MAX) throw new Runaway("A loop runs too long, or fills the memory, so it was stopped.");
+    if (this.#spent > TIME_MAX)
+      throw new Runaway("The handler ran too long, so it was stopped. Does a loop fill the memory?");
   };
 }

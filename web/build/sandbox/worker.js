@@ -50,9 +50,8 @@ function compile(code) {
 const lineOf = (error) => Number(String(error?.stack).match(/raft\.js:(\d+)/)?.[1] ?? probe.line);
 
 /** Returns a scene in the form that the page reads. @param {import("../../js/testing/raft/scene.js").Scene} scene */
-const sendable = ({ error, questions, ...scene }) => ({
+const sendable = ({ error, ...scene }) => ({
   ...scene,
-  questions: questions.slice(0, 3),
   // A wrong value shows only after the handler, so the page looks for the line that has set it.
   line: error === undefined || scene.variable ? 0 : lineOf(error),
   // To measure the pace runs the program again, so the line comes first.

@@ -9,6 +9,8 @@
  *   `invariant` or `unknown`.
  * @property {string} title
  * @property {string[]} sentences
+ * @property {string[] | undefined} [questions] Its possible reasons, which no run has shown.
+ * @property {import("./raft/sentences.js").Name[] | undefined} [doubts] Other sentences whose breach would look the same.
  * @property {number} [at] Its time, if the run went on after it.
  * @property {number} [line] Its line in the recording.
  * @property {number | undefined} [event] Its event in the run of an own Raft.

@@ -14,6 +14,7 @@ import { between, oneOf, randomOf } from "./random.js";
  * @property {boolean} prefersLeader Whether the leader takes its place, if there is one.
  * @property {number} strength From 0 to 1: the size of a group, the share of lost messages, or the length of a delay.
  * @property {"to" | "from" | "both"} side The affected messages of the server.
+ * @property {number} [copies] The largest number of messages that the fault `repeats` copies.
  * @property {boolean} [stays] Whether a crashed server stays down, so that the others must make progress without it.
  * @property {boolean} [isMidway] Whether a crash waits for a handler in which a send or a save comes before a save.
  */
@@ -25,6 +26,7 @@ import { between, oneOf, randomOf } from "./random.js";
  * @property {Fault[]} faults
  * @property {{ at: number, number: number }[]} commands
  * @property {boolean} isThorough Whether the run also has the checks that take long.
+ * @property {boolean} [isLarge] Whether it was drawn with a long burst of commands or a long partition.
  */
 
 /** @type {readonly FaultKind[]} */
@@ -32,6 +34,15 @@ export const FAULTS = ["loss", "splits", "crashes", "delays", "repeats", "timeou
 
 const FAULTS_MAX = 8;
 const SIZES = [3, 3, 3, 3, 3, 4, 5, 5];
+/**
+ * The repeated messages of a run. Each copy of a reply can cause a new request, which would be copied again, so a
+ * network without this limit makes correct programs flood it.
+ */
+const COPIES_MAX = 100;
+/** A burst must exceed the usual batch sizes, and a partition the usual timeouts of failure detectors. */
+const LARGE = { commands: 200, partition: 8_000 };
+/** The share of the plans that are enlarged. Such a run takes about ten times as long. */
+const LARGE_SHARE = 0.04;
 
 /**
  * @param {number} seed
@@ -76,6 +87,8 @@ export function draw(seed, options, commandsMax) {
     });
     faults.splice(0, faults.length, slow, early(1), early(2), early(1), early(2));
   }
+  const repeats = faults.filter(({ kind }) => kind === "repeats");
+  for (const fault of repeats) Object.assign(fault, { copies: Math.floor(COPIES_MAX / repeats.length) });
   // Commands just before and during a fault leave logs that differ.
   const time = () => {
     const near = faults.length > 0 && random() < 0.5;
@@ -118,6 +131,39 @@ export function harden(plan, disk) {
     if (fault.kind === "crashes" && disk === "persisted" && !fault.stays && random() < 0.25) fault.isMidway = true;
   }
   return { ...plan, faults, commands: times.map((at, place) => ({ at, number: place + 1 })) };
+}
+
+/**
+ * Gives a few plans a long burst of commands, or a long partition. Some mistakes show only when a backlog exceeds a
+ * program's batch size, or when a silence exceeds one of its timeouts.
+ *
+ * @param {Plan} plan
+ * @param {readonly FaultKind[]} kinds The faults that the test allows.
+ * @returns {Plan}
+ */
+export function enlarge(plan, kinds) {
+  const random = randomOf(plan.seed, 8);
+  if (random() >= LARGE_SHARE) return plan;
+
+  const faults = plan.faults.map((fault) => ({ ...fault }));
+  const times = plan.commands.map(({ at }) => at);
+  const hasLogs = times.length > 0;
+  const split = faults.find(({ kind }) => kind === "splits");
+  if (split) {
+    // Each side of the partition gets a command, and then the leader may change again. This leaves logs to repair.
+    const lasts = between(random, LARGE.partition / 8, LARGE.partition);
+    Object.assign(split, { at: split.at + 400, lasts, strength: 0.99, prefersLeader: random() < 0.7 });
+    const end = split.at + lasts;
+    if (hasLogs) times.push(split.at + 10, end - 200);
+    if (kinds.includes("timeouts"))
+      faults.push({ ...split, kind: "timeouts", at: end - 50, lasts: 0, prefersLeader: false });
+  }
+
+  if (hasLogs && random() < 0.7) {
+    const at = split && random() < 0.7 ? split.at - 150 : oneOf(random, times);
+    times.push(...Array(between(random, LARGE.commands / 4, LARGE.commands)).fill(at));
+  }
+  return { ...plan, faults, commands: times.map((at, place) => ({ at, number: place + 1 })), isLarge: true };
 }
 
 /** Returns a plan for a program that is slower by a factor. @param {Plan} plan @param {number} pace @returns {Plan} */

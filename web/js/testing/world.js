@@ -36,7 +36,7 @@ export class World {
   #queue = [];
   /** The number of reasons for which each link is cut. @type {Map<number, number>} */
   #cuts = new Map();
-  /** @type {Set<{ fault: Fault, id: number, random: () => number }>} */
+  /** @type {Set<{ fault: Fault, id: number, random: () => number, copies: number }>} */
   #troubles = new Set();
   /** @type {Map<number, number>} */
   #latencies = new Map();
@@ -109,11 +109,15 @@ export class World {
   send(from, to, copy) {
     let [delay, isLost] = [this.#latencies.get(linkOf(from, to)) ?? 0, this.isCut(from, to)];
     const repeats = [];
-    for (const { fault, id, random } of this.#troubles) {
+    for (const trouble of this.#troubles) {
+      const { fault, id, random } = trouble;
       if (!((id === from && fault.side !== "to") || (id === to && fault.side !== "from"))) continue;
       if (fault.kind === "loss") isLost ||= random() < 0.4 + fault.strength;
       else if (fault.kind === "delays") delay += Math.round(delayOf(fault, this.pace) * (0.5 + random() / 2));
-      else repeats.push(Math.round(delayOf(fault, this.pace) * random()));
+      else if (trouble.copies > 0) {
+        trouble.copies -= 1;
+        repeats.push(Math.round(delayOf(fault, this.pace) * random()));
+      }
     }
     copy(delay, isLost);
     if (!isLost) for (const later of repeats) copy(delay + later, false);
@@ -148,12 +152,17 @@ export class World {
         cluster.note(`The network reaches ${names(group)} again.`, 0);
       };
     }
-    const trouble = { fault, id, random: randomOf(this.seed, 2, fault.victim) };
+    const { copies = 0 } = fault;
+    const trouble = { fault, id, random: randomOf(this.seed, 2, fault.victim), copies };
     const messages = `messages ${side === "both" ? "to and from" : side} S${id}`;
     const late = `up to ${delayOf(fault, this.pace)} ms`;
-    const words = { loss: "get lost", delays: `are ${late} late`, repeats: `arrive twice, ${late} apart` };
+    const words = {
+      loss: `${messages} get lost`,
+      delays: `${messages} are ${late} late`,
+      repeats: `the first ${copies} ${messages} arrive twice, ${late} apart`,
+    };
     this.#troubles.add(trouble);
-    cluster.note(`For ${lasts} ms, ${messages} ${words[kind]}.`);
+    cluster.note(`For ${lasts} ms, ${words[kind]}.`);
     return () => {
       this.#troubles.delete(trouble);
       cluster.note(`New ${messages} travel normally again.`, 0);

@@ -22,6 +22,8 @@ import { ROUNDS_MAX } from "./moves.js";
 
 /** A candidate may need one election to learn the voters' term, and another because they have voted in that term. */
 const ELECTIONS_MAX = 3;
+/** The elections of a minority. A program may change its behaviour after it has lost several in a row. */
+const LOST_ELECTIONS = 8;
 /** The number of old messages that come back together. More of them mostly undo each other's effect. */
 const LATE_MAX = 3;
 
@@ -72,12 +74,14 @@ export class Adversary {
       delay: oneOf(random, [0, 0.5]),
       rival: elections ? oneOf(random, entries ? [0, 0.7] : [0.8]) : 0,
       laggard: oneOf(random, [0, 0, 0.7]),
+      minority: elections ? oneOf(random, [0, 0, 0, 0.7]) : 0,
     };
   }
 
   /** Plays one turn: a new leader or an existing one gets some time, and then other servers challenge it. */
   turn() {
     if (this.#chance(this.#odds.rival / 2)) this.#contestElection();
+    if (this.#chance(this.#odds.minority / 2)) this.#strandMinority();
 
     const leaders = this.#stage.world.ids.filter((id) => this.#leads(id));
     const id = leaders.length > 0 && this.#chance(0.25) ? oneOf(this.#random, leaders) : this.#changeLeader();
@@ -109,7 +113,7 @@ export class Adversary {
     return id;
   }
 
-  /** Lets a server stand, but delays its requests until another server has won and the voters may have crashed. */
+  /** Lets a server stand, but delays its requests until another server has won and a voter may have crashed or timed out. */
   #contestElection() {
     // Sometimes each side is one vote short, so that only a wrong count gives the term a leader.
     const size = this.#quorum + (this.#chance(0.3) ? 1 : 2);
@@ -120,6 +124,7 @@ export class Adversary {
     this.#campaign(winner, voters);
     if (this.#chance(0.5)) this.#player.play({ type: "append", id: winner, peers: voters });
     if (this.#chance(0.5)) this.#reboot([winner, ...voters]);
+    else if (this.#chance(0.7)) this.#player.play({ type: "isolate", id: oneOf(this.#random, [winner, ...voters]) });
 
     const undecided = this.#peersOf(id).filter((peer) => peer !== winner && !voters.includes(peer));
     for (const peer of [...undecided, ...voters, winner]) {
@@ -127,6 +132,19 @@ export class Adversary {
       this.#player.play({ type: "late", origin: this.#player.label, from: peer, to: id });
     }
     for (const vote of this.#some(this.#acceptances(id, "RequestVote"), LATE_MAX)) this.#repeat(vote);
+  }
+
+  /** Lets the largest minority hold one election after another. If it wins, the others get their own leader. */
+  #strandMinority() {
+    const { ids } = this.#stage.world;
+    const [id = 0, ...peers] = this.#some(ids, ids.length - this.#quorum - 1);
+    for (let elections = 0; elections < LOST_ELECTIONS && !this.#leads(id); elections += 1) this.#campaign(id, peers);
+    if (!this.#leads(id)) return;
+
+    const [rival = 0, ...voters] = ids.filter((other) => other !== id && !peers.includes(other));
+    for (let term = this.#stage.state(rival).term + 1; term < this.#stage.state(id).term; term += 1)
+      this.#campaign(rival, []);
+    this.#campaign(rival, voters);
   }
 
   /** Lets a server stand in a term that already has a leader, and gives it every vote that it has ever been sent. */

@@ -117,7 +117,7 @@ export class Stop extends Error {
 }
 
 const TIMER_MAX = 60_000;
-/** A handler with more sends and saves than this is a flood. */
+/** The largest number of sends and saves in one handler. They wait in memory until its end. */
 const EFFECTS_MAX = 1_500;
 /** An early timeout skips at most this many ticks of a program that counts time itself. */
 const TICKS_MAX = 2_000;
@@ -302,7 +302,7 @@ export class Cluster {
   /** @param {Effect} effect */
   #add(effect) {
     if (this.#effects.push(effect) <= EFFECTS_MAX) return;
-    throw new Misuse(`One handler has sent more than ${count(EFFECTS_MAX, "message")}, or has saved so often.`);
+    throw new Misuse(`One handler has called send and persist more than ${count(EFFECTS_MAX, "time")}.`);
   }
 
   /**

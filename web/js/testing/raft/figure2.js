@@ -97,6 +97,15 @@ export function entryName(entry, index) {
   return command ? `entry ${index} (${command})` : `entry ${index}`;
 }
 
+/**
+ * Returns the end of a sentence about a server's entry whose term is wrong. The names of the two entries can be equal.
+ *
+ * @param {Entry | undefined} own
+ * @param {Entry | undefined} right
+ */
+export const otherTerm = (own, right) =>
+  own && right && own.term !== right.term ? `: its entry has term ${own.term} instead of ${right.term}` : "";
+
 /** @param {Place} place @param {unknown} value */
 function whole(place, value) {
   const isWhole = Number.isSafeInteger(value) && Number(value) >= 0;
@@ -128,7 +137,7 @@ const isCopyOf = (copy, entry) =>
 /** @param {string} name @param {unknown[]} entries */
 function checkLength(name, entries) {
   if (entries.length <= LOG_MAX) return;
-  throw new Misuse(`${name} has more than ${LOG_MAX} entries, but there were only a few commands.`);
+  throw new Misuse(`${name} has more than ${LOG_MAX} entries, but the run has far fewer commands.`);
 }
 
 /** Returns the earlier copy if nothing has changed. @param {any} log @param {Entry[]} earlier */

@@ -2,7 +2,7 @@
 // Finds the harm that Raft promises to prevent: two leaders in one term, and a committed entry that gets lost.
 
 import { names } from "../world.js";
-import { entryName, isSameEntry } from "./figure2.js";
+import { entryName, isSameEntry, otherTerm } from "./figure2.js";
 import { GoodFaith } from "./good_faith.js";
 
 /** @typedef {import("./cluster.js").Event} Event */
@@ -66,7 +66,10 @@ export class Harm {
       const commit = this.#commits[index];
       if (!commit || commit.term >= term || isSameEntry(log[index], commit.entry)) continue;
 
-      const sentences = [commit.how, `S${id} leads term ${term} without this entry.`];
+      const sentences = [
+        commit.how,
+        `S${id} leads term ${term} without this entry${otherTerm(log[index], commit.entry)}.`,
+      ];
       const title = "A leader lacks a committed entry";
       this.begun ??= { kind: "leader_completeness", title, sentences, related: [commit.event], ...place };
     }
@@ -127,10 +130,11 @@ export class Harm {
         continue;
       }
       const leads = this.begun?.related?.includes(earlier.event) ? this.begun.sentences.slice(1) : [];
+      const terms = entry.term === earlier.entry.term ? "" : `, of the terms ${earlier.entry.term} and ${entry.term}`;
       this.final ??= {
         kind: "state_machine_safety",
         title: "A committed entry is lost",
-        sentences: [earlier.how, ...leads, `${how} So two different entries are committed at index ${index}.`],
+        sentences: [earlier.how, ...leads, `${how} So two different entries are committed at index ${index}${terms}.`],
         related: [earlier.event, this.begun?.event ?? number],
         event: number,
         at,

@@ -29,9 +29,9 @@ import { Trace } from "./trace.js";
 
 /**
  * The events for the adversary by its target, for timed runs, and for making a run smaller. The adversary needs about
- * 4,000 events on average for the hardest known mistakes. A whole search takes about two seconds on a slow core.
+ * 6,000 events on average for the hardest known mistakes. A whole search takes about three seconds on a slow core.
  */
-const WORK = { entries: 16_000, elections: 12_000, timed: 20_000, shrinking: 10_000 };
+const WORK = { entries: 32_000, elections: 12_000, timed: 20_000, shrinking: 10_000 };
 /** Most mistakes show with three servers. A wrong count of votes or copies needs four or five. */
 const SIZES = [3, 3, 3, 4, 5, 5];
 /** The adversary's turns in a new run, and after the opening of an earlier run. */

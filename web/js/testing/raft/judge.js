@@ -19,6 +19,7 @@
 //    `good_faith.js` whether a server has a bug, or has only reacted correctly to a false message.
 
 import { hunt } from "../hunt.js";
+import { enlarge } from "../plan.js";
 import { ATTACKS, playAttack } from "./attacks.js";
 import { searchHarm } from "./harm_search.js";
 import { marksOf } from "./marks.js";
@@ -94,7 +95,7 @@ export class Judge {
   async random(options) {
     const { has } = scopeOf(options);
     const play = (/** @type {Plan} */ plan) => this.#play(plan, options, has);
-    const found = await hunt(options, (seed) => planOf(seed, options), play, WORK_MAX);
+    const found = await hunt(options, (seed) => enlarge(planOf(seed, options), options.faults), play, WORK_MAX);
     if (!found) return undefined;
 
     const { network, problem = unrepeatable(found.problem) } = this.#play(
@@ -162,6 +163,6 @@ function clearestFailure(outcomes) {
  */
 function unrepeatable(problem) {
   const { kind = "unknown", title = "", sentences = [], sentence } = problem ?? {};
-  const doubt = "The same run passed the next time, so the code keeps something between runs, or reads the real world.";
-  return { kind, title, sentence, sentences: [...sentences, doubt] };
+  const questions = ["Does your code keep something between runs, or read the real world?"];
+  return { kind, title, sentence, sentences: [...sentences, "The same run passed the next time."], questions };
 }

@@ -15,6 +15,8 @@ function lackOf(sentence, outcomes) {
   // Only the first broken rule is certain, because a later one may be its effect.
   if (outcomes.some(({ stage }) => stage.watch.isBroken(sentence))) return BLOCKED;
 
+  if (outcomes.some(({ problem }) => problem?.doubts?.includes(sentence))) return "it may be the reason for a failure";
+
   const unfinished = outcomes.find(
     ({ situation, lack, stopped }) => situation.needs.includes(sentence) && (lack || stopped),
   );

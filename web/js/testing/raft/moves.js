@@ -32,12 +32,14 @@ import { isQuiet } from "./cluster.js";
  * @property {number} [age] The number of newer requests to the same server in that move. By default, 0.
  */
 
-/** @typedef {Round | Late | { type: "command", id: number } | { type: "reboot", id: number }} Move */
+/** @typedef {Round | Late | { type: "command" | "reboot" | "isolate", id: number }} Move */
 /** @typedef {Move & { label: number }} Played A move keeps its label when the moves before it are left out. */
 /** @typedef {{ origin: number, age: number, message: Message }} Sent */
 
 /** A leader that waits for a lost reply gets this number of timeouts to send its request again. */
 const TIMEOUTS_MAX = 6;
+/** A leader with check-quorum steps down within this many election timeouts. */
+const LONELY_TIMEOUTS = 3;
 /** The number of round trips in which a leader can repair a short log, even entry by entry. */
 export const ROUNDS_MAX = 12;
 
@@ -73,6 +75,8 @@ export class MovePlayer {
         return void this.stage.cluster.command(move.id);
       case "reboot":
         return this.#reboot(move.id);
+      case "isolate":
+        return this.#isolate(move.id);
     }
   }
 
@@ -198,6 +202,15 @@ export class MovePlayer {
     world.faults.push(world.now);
     cluster.crash(id);
     cluster.restart(id);
+  }
+
+  /** Cuts a server off until it times out. A leader gets the time in which check-quorum would end its term. @param {number} id */
+  #isolate(id) {
+    const { stage } = this;
+    const end = stage.world.now + LONELY_TIMEOUTS * stage.watch.timing.longest;
+    this.#partition([id]);
+    while (stage.wake(id, end) && stage.state(id).role === "leader");
+    stage.take(({ from }) => from === id);
   }
 
   /** Separates a group from the other servers, in place of the earlier partition. @param {number[]} group */

@@ -7,10 +7,16 @@ import { Cluster, Stop } from "./cluster.js";
 import { Watch } from "./watch.js";
 
 /** @typedef {import("./cluster.js").Event} Event */
+/** @typedef {{ requests: number, event: Event }} Sender */
 
-/** At the usual pace, more waiting messages and timers than this are a flood, and so are more messages in a run. */
-const WAITING_MAX = 1_500;
+/** At the usual pace, more messages under way than this are a flood, and so are more messages in a run. */
+const UNDER_WAY_MAX = 1_500;
 export const MESSAGES_MAX = 30_000;
+/** A story tells a burst of more commands than this in one line. */
+const TOLD_MAX = 3;
+
+/** Ends a run that has too many messages. */
+export class Flood extends Stop {}
 
 export class Network {
   /** The number of messages that have arrived. */
@@ -21,6 +27,9 @@ export class Network {
   keepsLeader = false;
   /** Hears of each event after the watch. It can throw a `Stop`. @type {(event: Event) => void} */
   listener = () => {};
+  #underWay = 0;
+  /** By handler: the number of its requests, and its last event that has sent one. @type {Map<string, Sender>} */
+  #senders = new Map();
 
   /** @param {import("./cluster.js").Setup} setup @param {{ seed: number, servers: number, pace: number }} plan */
   constructor(setup, plan) {
@@ -33,15 +42,26 @@ export class Network {
   pass(time) {
     const { world } = this;
     for (const until = world.now + time; world.step(until);) {
-      if (world.waiting > WAITING_MAX * world.pace) flood(`${count(world.waiting, "message")} and timers are waiting.`);
+      if (this.#underWay > UNDER_WAY_MAX * world.pace)
+        throw this.#flood(`${count(this.#underWay, "message")} are under way.`);
       if (this.messages > MESSAGES_MAX * world.pace)
-        flood(`They have handled ${count(this.messages, "message")} in ${seconds(world.now)}.`);
+        throw this.#flood(`They have handled ${count(this.messages, "message")} in ${seconds(world.now)}.`);
     }
   }
 
   /** Gives a new command to each server that regards itself as the leader, so also to a deposed one. */
   write() {
     for (const id of this.world.ids) this.cluster.command(id);
+  }
+
+  /** Writes several commands at the same moment. @param {number} commands */
+  writeBurst(commands) {
+    const { trace } = this.cluster;
+    const write = () => {
+      for (let written = 0; written < commands; written += 1) this.write();
+    };
+    if (trace && commands > TOLD_MAX) trace.summarize(this.world, `Clients send ${commands} commands at once.`, write);
+    else write();
   }
 
   leader = () => this.cluster.leader();
@@ -81,7 +101,9 @@ export class Network {
       const packet = cluster.trace?.packet(message, { sent: world.now, delay, isLost });
       if (isLost) return;
 
+      this.#underWay += 1;
       world.after(delay, () => {
+        this.#underWay -= 1;
         if (!world.isCut(from, to) && cluster.machine(to).server) {
           this.messages += 1;
           cluster.deliver(message);
@@ -93,9 +115,32 @@ export class Network {
   /** @param {Event} event */
   see(event) {
     this.work += 1 + this.world.waiting / 30 + (event.got?.request.entries.length ?? 0) / 2;
+    if (event.sent.length > 0) {
+      const { requests = 0 } = this.#senders.get(event.handler) ?? {};
+      this.#senders.set(event.handler, { requests: requests + event.sent.length, event });
+    }
+
     this.watch.see(event);
     if (event.got && this.#isHeld(event.id) && this.#owes(event.id)) this.schedule(this.cluster.machine(event.id));
     this.listener(event);
+  }
+
+  /** Points to the handler that has sent the most requests. @param {string} sign */
+  #flood(sign) {
+    const senders = [...this.#senders.values()];
+    const { requests, event } = senders.reduce((most, other) => (other.requests > most.requests ? other : most));
+    const all = senders.reduce((sum, sender) => sum + sender.requests, 0);
+    const { handler, got, id, number } = event;
+    return new Flood({
+      kind: "misuse",
+      title: "The servers flood the network",
+      sentences: [sign, `${handler} has sent ${count(requests, "request")}, and the other handlers ${all - requests}.`],
+      questions: [
+        got?.reply ? "Does each reply cause a new request?" : `Does ${handler} send more often than it must?`,
+      ],
+      server: id,
+      event: number,
+    });
   }
 
   /** A follower whose timer is held still gets the ticks that it needs to commit. @param {number} id */
@@ -107,10 +152,4 @@ export class Network {
   #isHeld(id) {
     return this.keepsLeader && this.cluster.machine(id).state?.role !== "leader";
   }
-}
-
-/** @param {string} sign @returns {never} */
-function flood(sign) {
-  const sentences = [`${sign} Does each reply cause a new request?`];
-  throw new Stop({ kind: "misuse", title: "The servers flood the network", sentences });
 }

@@ -5,7 +5,7 @@ import { draw, endOf, harden, paced } from "../plan.js";
 import { seconds } from "../text.js";
 import { Stop } from "./cluster.js";
 import { agreed, aimsOf } from "./goals.js";
-import { Network } from "./network.js";
+import { Flood, Network } from "./network.js";
 import { symptomOf } from "./symptoms.js";
 
 /** @typedef {import("../hunt.js").Problem} Problem */
@@ -16,9 +16,13 @@ import { symptomOf } from "./symptoms.js";
 const [WAIT, LOOK] = [10_000, 10];
 /** A Raft whose timeouts grow gets the time of this many elections, up to `WAIT_MAX`. */
 const [TIMEOUTS, WAIT_MAX] = [33, 120_000];
+/** A Raft may send one entry per heartbeat, after it has gone back as slowly. Each command then needs this time. */
+const WAIT_PER_COMMAND = 300;
 const COMMANDS_MAX = 8;
+/** A large run ends without a verdict after the work of this many plain events: about half a second. */
+const LARGE_WORK_MAX = 200_000;
 
-/** Draws the plan of a random run. @param {number} seed @param {Options} options */
+/** Draws the plan of a random run at the usual scale. @param {number} seed @param {Options} options */
 export function planOf(seed, options) {
   const hasLogs = options.goal === "copied" || options.goal === "committed";
   return harden(draw(seed, options, hasLogs ? COMMANDS_MAX : 0), options.disk);
@@ -45,6 +49,7 @@ class Run {
     this.network.listener = (event) => {
       const problem = (watch.departures.length > 0 && watch.first(stopsAt)) || watch.harm.final;
       if (problem) throw new Stop(problem);
+      if (plan.isLarge && this.network.work > LARGE_WORK_MAX) throw new Stop();
 
       // With check-quorum, a leader that has lost its followers steps down. A run that keeps its leader ends there.
       const { handler, before, after } = event;
@@ -70,7 +75,9 @@ class Run {
     network.keepsLeader = keepLeader;
 
     for (const fault of faults) world.plan(fault, network);
-    for (const { at } of commands) world.after(at, () => network.write());
+    const times = commands.map(({ at }) => at);
+    for (const at of new Set(times))
+      world.after(at, () => network.writeBurst(times.filter((one) => one === at).length));
     network.pass(endOf(this.#plan));
 
     const down = cluster.machines.find(({ server }) => !server);
@@ -96,9 +103,10 @@ class Run {
   #reach(aim, begin) {
     const { world, cluster } = this.network;
     const since = world.now;
+    const wait = Math.max(WAIT, WAIT_PER_COMMAND * this.#plan.commands.length) * world.pace;
     this.#aim = aim;
     for (let lack = aim.lack(); lack; lack = aim.lack()) {
-      const limit = Math.max(WAIT * world.pace, Math.min(TIMEOUTS * cluster.longestTimer, WAIT_MAX));
+      const limit = Math.max(wait, Math.min(TIMEOUTS * cluster.longestTimer, WAIT_MAX));
       if (world.now >= since + limit) {
         throw new Stop(this.#outage(lack, since, `${begin(`${Math.round(limit / 1_000)} s`)} ${lack.words}.`));
       }
@@ -123,6 +131,7 @@ class Run {
       kind: "progress",
       title: "The cluster makes no progress",
       sentences: symptom ? [words, `${symptom.words}.`] : [words],
+      questions: symptom?.questions,
       server: symptom?.event.id ?? lack.server,
       event: symptom?.event.number,
       since,
@@ -137,7 +146,7 @@ class Run {
  * @returns {import("../hunt.js").Outcome & { network: Network }}
  */
 export function playPlan(...given) {
-  const [, , , stopsAt] = given;
+  const [, plan, , stopsAt] = given;
   const run = new Run(...given);
   const { network } = run;
   let stopped;
@@ -145,8 +154,10 @@ export function playPlan(...given) {
     network.cluster.within(() => run.play());
   } catch (error) {
     if (!(error instanceof Stop)) throw error;
+    // A correct but wasteful program can reach the limits in a large run, which then just ends.
+    const isExcused = error instanceof Flood && plan.isLarge;
     // An error of the program can reveal the broken rule that has caused it.
-    stopped = network.watch.first(stopsAt) ?? error.problem;
+    stopped = network.watch.first(stopsAt) ?? (isExcused ? undefined : error.problem);
   }
 
   const { final, begun } = network.watch.harm;

@@ -12,7 +12,7 @@ import { recordingOf } from "./lines.js";
  * @property {string} kind That of the problem.
  * @property {string} title
  * @property {string[]} sentences
- * @property {string[]} questions About names that are probably misspelt.
+ * @property {string[]} questions The possible reasons: names that look misspelt, and those of the problem.
  * @property {import("./sentences.js").Name | undefined} sentence The sentence of the task that the program departs
  *   from.
  * @property {string | undefined} variable The variable that the wrong step has set, or `timer`.
@@ -100,7 +100,7 @@ function storyOf(steps, named, server) {
  * @returns {Scene}
  */
 export function sceneOf(problem, { cluster, watch }, tells = "main") {
-  const { kind, title, sentences, sentence, variable, error, event, server, related = [] } = problem;
+  const { kind, title, sentences, sentence, variable, error, event, server, related = [], questions = [] } = problem;
   const { world, machines } = cluster;
   const trace = /** @type {import("./trace.js").Trace} */ (cluster.trace);
 
@@ -125,14 +125,12 @@ export function sceneOf(problem, { cluster, watch }, tells = "main") {
   const named = [focus, departure, ...related.map(placeOf)].filter((place) => place !== undefined);
   const around = [...steps.keys()].slice(0, focus + AFTERWARDS + 1).slice(-STORY_MAX);
   const [from, until] = [steps[0]?.at ?? 0, steps.at(-1)?.at ?? 0];
+  const servers = machines.flatMap((machine) => machine.server ?? []);
   return {
     kind,
     title,
     sentences,
-    questions: trace.spelling.questions(
-      cluster.setup.Raft,
-      machines.flatMap((machine) => machine.server ?? []),
-    ),
+    questions: [...trace.spelling.questions(cluster.setup.Raft, servers), ...questions],
     sentence,
     variable,
     error,

@@ -37,7 +37,7 @@ export const SENTENCES = {
   },
   retry: {
     step: 1,
-    says: "Restart the election timer, so that the candidate tries again if nobody wins.",
+    says: "Restart the election timer with a new random time, so that the candidate tries again if nobody wins.",
     why: "An election can end without a winner.",
   },
 
@@ -56,8 +56,8 @@ export const SENTENCES = {
   grant: {
     step: 2,
     says:
-      "Grant your vote if the request has your term and you haven't voted for another server in that term. " +
-      "Otherwise, refuse it.",
+      "Vote only once per term, so never clear `votedFor` within a term. " +
+      "Grant your vote if the request has your term and you haven't voted for another server. Otherwise, refuse it.",
     why:
       "With one vote per server and term, only one candidate can get a majority. " +
       "That candidate may ask again if a reply is lost.",
@@ -88,7 +88,7 @@ export const SENTENCES = {
   },
   win: {
     step: 2,
-    says: 'Become the `"leader"` when more than half of all servers have voted for you. Count your own vote, too.',
+    says: 'Become the `"leader"` when more than half of all servers have voted for you in this term. Count your own vote, too.',
     why: "Two majorities always share a server, so a term gets at most one leader.",
   },
 

@@ -1,10 +1,10 @@
 // @ts-check
-// Gives the reason why a cluster makes no progress. Each reason is an observation of the run, and never a guess.
+// Gives the reason why a cluster makes no progress. Each reason is an observation, and a guess is a question.
 
 import { names } from "../world.js";
 
 /** @typedef {import("./cluster.js").Event} Event */
-/** @typedef {{ words: string, event: Event }} Symptom */
+/** @typedef {{ words: string, event: Event, questions?: string[] }} Symptom */
 
 /**
  * @typedef {object} Outage
@@ -131,7 +131,7 @@ function needlessElection({ events, network: { watch, world } }) {
     const leader = watch.history.reigns.get(before.term)?.id ?? 0;
     if (!callsElection(event) || id === leader || states.get(leader)?.role !== "leader") return undefined;
     const last = heard.get(id);
-    if (last?.after.term !== before.term) return `The leader S${leader} sends S${id} no heartbeat, so S${id} times out`;
+    if (last?.after.term !== before.term) return `S${id} gets no heartbeat from the leader S${leader}, and times out`;
 
     const silence = Math.round(at - last.at);
     if (silence <= JUST_HEARD * world.pace)
@@ -158,7 +158,7 @@ const tooFewVotes = ({ events, network: { world } }) =>
     electionsOf(events).map(({ event, granted, refused }) => {
       const gets = `In term ${event.after.term}, S${event.id} gets only ${granted.size} of ${world.ids.length} votes`;
       const others = refused.size > 0 ? `is refused by ${names([...refused].sort())}` : "no other reply in time";
-      return { words: `${gets}, and ${others}`, event };
+      return { words: `${gets}, and ${others}`, event, questions: ["Does each election get a new random timeout?"] };
     }),
   );
 

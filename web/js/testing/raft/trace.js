@@ -128,6 +128,14 @@ export class Trace {
     this.#add(world, { words, weight });
   }
 
+  /** Tells the steps of `act` in one line of the story. @param {World} world @param {string} words @param {() => void} act */
+  summarize(world, words, act) {
+    this.note(world, words);
+    const first = this.steps.length;
+    act();
+    for (const step of this.steps.slice(first)) step.weight = 0;
+  }
+
   /** @param {Message} message @param {{ sent: number, delay: number, isLost: boolean }} flight */
   packet({ from, to, call, request, reply }, { sent, delay, isLost }) {
     const isHeartbeat = call === "AppendEntries" && request.entries.length === 0;

@@ -18,10 +18,22 @@
  * @property {(event: Event) => string} missed Describes the omission, as a sentence without its subject.
  */
 
+/**
+ * @typedef {object} Details
+ * @property {string | undefined} [variable] Build marks the line that sets it, so a rule names it only if this change
+ *   is the mistake itself. An omission or a wrong decision has no such line.
+ * @property {Pick<Event, "number" | "at" | "id">} [event] By default, the current one.
+ * @property {string[]} [questions] The possible reasons.
+ * @property {Name[]} [doubts] The sentences that these questions are about. They don't count as passed.
+ */
+
 /** @typedef {{ sentence: Name, duty: Duty, since: Event }} Debt */
 
 /** A round trip on a calm link takes up to 28 ms. After this many, a program may have given up on the reply. */
 const PROMPT = 45;
+
+/** The observation that connects a wrong step with the requirement about late replies. */
+export const AFTER_LATE_REPLY = "Its last reply belongs to a request of an earlier term";
 
 export class Witness {
   /** Whether the server begins a new term of its own in the current event. */
@@ -71,19 +83,17 @@ export class Witness {
   }
 
   /**
-   * Reports a wrong step. It claims no broken property.
+   * Reports a wrong step. It claims no broken property, and no reason: a rule sees what a server does, but not why.
    *
    * @param {Name} sentence
    * @param {string} did A sentence without its subject.
-   * @param {{ variable?: string | undefined, event?: Pick<Event, "number" | "at" | "id"> }} place Build marks the line
-   *   that sets `variable`, so a rule names it only if this change is the mistake itself.
-   *   An omission or a wrong decision has no such line.
+   * @param {Details} details
    */
-  departs(sentence, did, { variable, event = this.#event } = {}) {
+  departs(sentence, did, { event = this.#event, ...details } = {}) {
     if (this.watch.isBroken(sentence)) return;
     const { number, at, id } = event;
     const words = { title: `S${id} departs from Figure 2`, sentences: [`S${id} ${did}.`] };
-    this.watch.departures.push({ kind: "departure", ...words, sentence, variable, event: number, at, server: id });
+    this.watch.departures.push({ kind: "departure", ...words, ...details, sentence, event: number, at, server: id });
   }
 
   /** Begins a duty with the current event. @param {Name} sentence @param {Duty} duty */

@@ -3,7 +3,7 @@
 
 import { names } from "../../world.js";
 import { endOf, entryName } from "../figure2.js";
-import { hearsLeader } from "../witness.js";
+import { AFTER_LATE_REPLY, hearsLeader } from "../witness.js";
 import { Rules } from "./rules.js";
 
 /** @typedef {import("../cluster.js").Event} Event */
@@ -70,11 +70,16 @@ export class CommitRules extends Rules {
       const acknowledged = `${others} ${holders.length > 1 ? "have" : "has"} acknowledged it`;
       const did = `${commits}, although ${acknowledged} in a cluster of ${history.ids.length} servers`;
       // A late reply leaves a wrong matchIndex behind, which spoils a correct count later.
-      const isMisled = witness.hasLateReply || witness.watch.isBroken("lateReplies");
-      return witness.departs(isMisled ? "lateReplies" : "majority", did);
+      if (witness.watch.isBroken("lateReplies")) return;
+      if (!witness.hasLateReply) return witness.departs("majority", did);
+      const questions = [
+        "Does your code count that reply?",
+        `Does your code wait for more than half of all ${history.ids.length} servers?`,
+      ];
+      return witness.departs("lateReplies", `${did}. ${AFTER_LATE_REPLY}`, { questions, doubts: ["majority"] });
     }
     if (index > reign.saved && !history.isMajority(holders.length)) {
-      return witness.departs("persist", `${commits}, and counts its own copy, which it has not saved`);
+      return witness.departs("persist", `${commits}, but has not saved its own copy, which the majority needs`);
     }
 
     // No leader can lack an entry that all servers have (§5.4.2).

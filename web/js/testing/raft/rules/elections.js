@@ -8,6 +8,7 @@ import { Rules } from "./rules.js";
 
 /** @typedef {import("../cluster.js").Event} Event */
 /** @typedef {import("../cluster.js").Message} Message */
+/** @typedef {import("../sentences.js").Name} Name */
 
 /** The replies that a candidate has got during one election. */
 class Ballot {
@@ -17,6 +18,8 @@ class Ballot {
   awaited = new Set();
   /** Describes the last reply that must not count. */
   invalid = "";
+  /** Whether no valid vote has come since that reply. */
+  isLastInvalid = false;
 }
 
 export class ElectionRules extends Rules {
@@ -96,10 +99,12 @@ export class ElectionRules extends Rules {
   #counts({ before }, { from, request, reply }) {
     const { witness } = this;
     const ballot = this.#ballot;
+    const voters = ballot.voters.size;
     if (!reply?.accepts) ballot.invalid = `a refusal from S${from}`;
     else if (request.term < before.term) ballot.invalid = `a vote for term ${request.term}`;
     else if (ballot.voters.has(from)) ballot.invalid = `the vote of S${from} twice`;
     else ballot.voters.add(from);
+    ballot.isLastInvalid = ballot.voters.size === voters;
 
     if (before.role !== "candidate") return;
     if (ballot.invalid) witness.exercises("count");
@@ -114,16 +119,28 @@ export class ElectionRules extends Rules {
     });
   }
 
-  /** The replies that came before a win without a majority tell which sentence is broken. @param {Event} event */
-  #wins({ id, after }) {
+  /** @param {Event} event */
+  #wins({ id, got, after }) {
     const { witness } = this;
     const { history } = witness;
     const votes = history.votes(after.term, id);
     if (history.isMajority(votes)) return;
 
+    const { invalid, isLastInvalid } = this.#ballot;
     const wins = `becomes the leader of term ${after.term} with ${votes} of ${history.ids.length} votes`;
-    if (this.#ballot.invalid) witness.departs("count", `${wins}, after it gets ${this.#ballot.invalid}`);
-    else if (this.#hadVotes) witness.departs("newCount", `${wins}. Its other votes are from an earlier election`);
-    else witness.departs("win", wins);
+    /** @type {{ doubt: Name, question: string }[]} */
+    const reasons = [];
+    if (invalid) reasons.push({ doubt: "count", question: `Does your code count ${invalid}?` });
+    if (this.#hadVotes)
+      reasons.push({ doubt: "newCount", question: "Does your code start a new count in each election?" });
+    reasons.push({
+      doubt: "win",
+      question: `Does your code wait for more than half of all ${history.ids.length} servers?`,
+    });
+
+    const details = { doubts: reasons.map(({ doubt }) => doubt), questions: reasons.map(({ question }) => question) };
+    // A reply that must not count must also not decide the election.
+    if (got && isLastInvalid) witness.departs("count", `${wins}, when it gets ${invalid}`, details);
+    else witness.departs("win", wins, details);
   }
 }

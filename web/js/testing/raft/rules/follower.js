@@ -1,7 +1,7 @@
 // @ts-check
 // The rules for the receiver of an AppendEntries (§5.3): which requests it accepts, and how they change its log.
 
-import { commonEnd, endOf, entryName, isSameEntry } from "../figure2.js";
+import { commonEnd, endOf, entryName, isSameEntry, otherTerm } from "../figure2.js";
 import { hearsLeader } from "../witness.js";
 import { Rules } from "./rules.js";
 
@@ -62,7 +62,8 @@ export class FollowerRules extends Rules {
     const reportsPart = reply?.ownNumbers.some((index) => index > 0 && (index < endOf(request) || !after.log[missing]));
     if (taken > 0 && reportsPart) return;
     const name = entryName(entries[taken], missing);
-    witness.departs("store", `${accepts} with ${name}, but doesn't have this entry at that index afterwards`);
+    const lacks = `${accepts} with ${name}, but doesn't have this entry at that index afterwards`;
+    witness.departs("store", lacks + otherTerm(after.log[missing], entries[taken]));
   }
 
   /** @param {Event} event @param {Message} answer */
@@ -103,7 +104,8 @@ export class FollowerRules extends Rules {
     const stray = Math.max(commonEnd(after.log, leader.log), got ? endOf(got.request) : 0) + 1;
     if (added && stray < after.log.length) {
       const name = entryName(after.log[stray], stray);
-      witness.departs("store", `stores new entries, but then has ${name}, which its leader doesn't have at that index`);
+      const did = `stores new entries, but then has ${name}, which its leader doesn't have at that index`;
+      witness.departs("store", did + otherTerm(after.log[stray], leader.log[stray]));
     }
     if (deleted && commonEnd(before.log, leader.log) >= index) {
       witness.departs("keepEntries", `${changes}, although its leader S${leader.id} has the same entry`, {

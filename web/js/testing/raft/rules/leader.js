@@ -5,6 +5,7 @@
 // is stuck if it keeps sending the same request although the replies call for another one.
 
 import { commonEnd, ending, endOf, entryName, isSameEntry, lastOf } from "../figure2.js";
+import { AFTER_LATE_REPLY } from "../witness.js";
 import { Rules } from "./rules.js";
 
 /** @typedef {import("../cluster.js").Event} Event */
@@ -179,10 +180,10 @@ export class LeaderRules extends Rules {
     link.match = index;
 
     if (old !== undefined && index < old) {
-      // The lines that reset the indexes are correct. They just must not run a second time.
+      // The lines that reset the indexes may be correct, so no variable gets the blame.
       if (got?.call === "RequestVote" && got.reply && index === 0) {
-        const again = `already leads, but takes office again when S${got.from} answers its RequestVote`;
-        return witness.departs("count", `${again}. This resets matchIndex[${peer}] from ${old} to 0`);
+        const did = `already leads when S${got.from} answers its RequestVote, but resets matchIndex[${peer}] from ${old} to 0`;
+        return witness.departs("count", did, { questions: ["Does a late vote make the leader take office again?"] });
       }
       return witness.departs("neverBack", `lowers matchIndex[${peer}] from ${old} to ${index}`, {
         variable: "matchIndex",
@@ -195,7 +196,7 @@ export class LeaderRules extends Rules {
 
     const did = `has matchIndex[${peer}] = ${index}, but S${peer} has not acknowledged this entry in term ${after.term}`;
     if (before.role !== "leader" || index === before.matches[peer]) witness.departs("indexes", did);
-    else if (witness.hasLateReply) witness.departs("lateReplies", did);
+    else if (witness.hasLateReply) witness.departs("lateReplies", `${did}. ${AFTER_LATE_REPLY}`);
     else witness.departs("advance", did);
   }
 }

@@ -145,7 +145,8 @@ export class TimerRules extends Rules {
 
     const effect = `While such requests keep coming, it calls no election for ${Math.round(waited)} ms`;
     const variable = this.witness.isTick(event.timer) ? undefined : "timer";
-    this.witness.departs(first.sentence, `${first.did}, but restarts its timer. ${effect}`, {
+    this.witness.departs(first.sentence, `${first.did}. ${effect}`, {
+      questions: ["Does your code restart its election timer when it refuses a request?"],
       event: first.event,
       variable,
     });

@@ -92,11 +92,12 @@ export class VoterRules extends Rules {
       );
     }
 
-    // The comparison of logs is the suspect, unless the candidate's log is better in both respects.
+    // The refusal breaks both requirements. A log that is better in both respects doesn't test the comparison.
     const own = lastOf(before.log);
     const did = `has not voted in term ${after.term}, but ${refuses}`;
     const isClear = request.lastLogIndex === undefined || (last.term > own.term && last.index > own.index);
-    if (!isClear) witness.departs("upToDate", `${did}. ${bothLogs(event, answer)}`);
+    const questions = ["Does your comparison of the logs accept this log?", "Does your check of votedFor accept null?"];
+    if (!isClear) witness.departs("upToDate", `${did}. ${bothLogs(event, answer)}`, { questions });
     witness.departs("grant", did);
   }
 }
