@@ -31,10 +31,7 @@ use crate::state::{Entry, Place, Pointed, Selection, Shelf};
 
 /// The content of the page while somebody learns.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[cfg_attr(
-    target_pointer_width = "64",
-    expect(clippy::large_enum_variant, reason = "the state keeps its only value in an `Rc`")
-)]
+#[expect(clippy::large_enum_variant, reason = "the state keeps its only value in an `Rc`")]
 pub(crate) enum Learning {
     /// A lesson that is being fetched.
     Loading,
