@@ -1,17 +1,13 @@
 // Accessibility: keyboard, screen readers, reduced motion, large type, windows of any size, and the page's settings.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { tooSmall } from "./looks.mjs";
-import { eventually, meet } from "./person.mjs";
+import { STILL, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 test("the page works in a window of any size", async (t) => {
   const { page, person, problems } = await meet(visit, t);
@@ -26,7 +22,7 @@ test("the page works in a window of any size", async (t) => {
 });
 
 test("Tab reaches everything once, in reading order", async (t) => {
-  const { page, problems } = await meet(visit, t);
+  const { page } = await meet(visit, t);
   // After a step, the last event is about a message, and has a "Why?".
   await page.keyboard.press("ArrowRight");
   const stops = [];
@@ -72,11 +68,10 @@ test("Tab reaches everything once, in reading order", async (t) => {
     from = place + 1;
   }
   assert.equal(new Set(stops).size, stops.length, `Tab reaches something twice:\n${stops.join("\n")}`);
-  assert.deepEqual(problems, []);
 });
 
 test("a screen reader announces leaders and commits, but not the time, and can be silenced", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=0");
+  const { page, person } = await meet(visit, t, "#seed=42&at=0");
   assert.deepEqual([await person.isPlaying(), await person.now()], [false, 0], "nothing happens before the test listens");
   const said = page.getByRole("status", { name: "Announcements" });
   assert.equal(await said.getAttribute("aria-live"), "polite");
@@ -101,11 +96,10 @@ test("a screen reader announces leaders and commits, but not the time, and can b
   await person.playUntil("there is a new leader", async () => ![undefined, id].includes((await person.leader())?.id));
   const after_ = await said.textContent();
   assert.ok(after_ === before_ || !after_.includes(id), after_);
-  assert.deepEqual(problems, []);
 });
 
 test("with reduced motion, the page starts paused, and messages do not travel", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42", { media: { reducedMotion: "reduce" } });
+  const { page, person } = await meet(visit, t, "#seed=42", STILL);
   assert.equal(await person.isPlaying(), false);
   assert.equal(await person.now(), 0);
   /** Plays until a message has arrived, and returns its places in the ring. Only the selected message has an element. */
@@ -132,11 +126,10 @@ test("with reduced motion, the page starts paused, and messages do not travel", 
   assert.ok((await places()) <= 2, "the message is only at its sender and at its receiver");
   await page.emulateMedia({ reducedMotion: "no-preference" });
   assert.ok((await places()) > 2, "the message travels");
-  assert.deepEqual(problems, []);
 });
 
 test("the help is a dialog, and returns the focus when it closes", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.button("Help and settings").focus();
   for (const key of ["Enter", "Tab", "Enter"]) await page.keyboard.press(key);
   const help = page.getByRole("dialog", { name: "Help" });
@@ -147,11 +140,10 @@ test("the help is a dialog, and returns the focus when it closes", async (t) => 
   await page.keyboard.press("Escape");
   await help.waitFor({ state: "detached" });
   assert.match(await page.evaluate(() => document.activeElement.textContent), /^\?Help and settings$/);
-  assert.deepEqual(problems, []);
 });
 
 test("a key works at once after a dialog has closed", async (t) => {
-  const { page, problems } = await meet(visit, t);
+  const { page } = await meet(visit, t);
   const search = page.getByRole("combobox", { name: "Search all actions" });
   // The browser reports a closed dialog in a later task. On a busy machine, the next key comes first.
   const closeAndSearch = async (dialog, how) => {
@@ -169,11 +161,10 @@ test("a key works at once after a dialog has closed", async (t) => {
     await page.keyboard.press("Escape");
     await search.waitFor({ state: "detached" });
   }
-  assert.deepEqual(problems, []);
 });
 
 test("on a phone, every control is as large as a finger", async (t) => {
-  const { page, person, problems } = await meet(visit, t, undefined, { size: { width: 375, height: 812 } });
+  const { page, person } = await meet(visit, t, undefined, { size: { width: 375, height: 812 } });
   const found = [];
   const check = async (moment) => found.push(...(await tooSmall(page)).map((problem) => `${moment}: ${problem}`));
   await person.ask({ key: "x", value: "1" });
@@ -204,7 +195,6 @@ test("on a phone, every control is as large as a finger", async (t) => {
   await page.getByText("Assumed at the start:").waitFor();
   await check("whiteboard");
   assert.equal(found.join("\n"), "");
-  assert.deepEqual(problems, []);
 });
 
 /** Whether the page's background is dark. */
@@ -215,7 +205,7 @@ const isDark = (page) =>
   });
 
 test("the theme, large type and single-letter shortcuts can be changed, and are stored", async (t) => {
-  const { page, person, problems } = await meet(visit, t, undefined, { media: { colorScheme: "dark" } });
+  const { page, person } = await meet(visit, t, undefined, { media: { colorScheme: "dark" } });
   const height = () => page.evaluate(() => Number.parseFloat(getComputedStyle(document.body).fontSize));
   const box = (name) => page.getByRole("checkbox", { name, exact: true });
   const usual = await height();
@@ -245,5 +235,4 @@ test("the theme, large type and single-letter shortcuts can be changed, and are 
   assert.equal(await height(), usual);
   await person.shortcut("e");
   await person.events.waitFor();
-  assert.deepEqual(problems, []);
 });

@@ -1,20 +1,14 @@
 // The seed and the number of servers of a run, on the page and in the address.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { build, released } from "./builder.mjs";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { sharedVisit } from "./harness.mjs";
+import { eventually, go, hash, meet } from "./person.mjs";
 import { assertSame, painted } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
-const hash = (page) => page.evaluate(() => location.hash);
-const go = (page, address) => page.evaluate((to) => (location.hash = to), address);
 const ALLOWED = { seed: /0 to 18446744073709551615/, servers: /1 to 51/ };
 
 /** Returns the seed in the field. */
@@ -31,7 +25,7 @@ async function type(person, seed) {
 }
 
 test("the page opens the run in the address, and follows a new address", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=7&servers=3");
+  const { page, person } = await meet(visit, t, "#seed=7&servers=3");
   assert.equal(await seedOf(person), "7");
   assert.equal(await person.choice("Servers").inputValue(), "3");
   assert.deepEqual((await person.servers()).map(({ id }) => id), ["S1", "S2", "S3"]);
@@ -41,11 +35,10 @@ test("the page opens the run in the address, and follows a new address", async (
   await eventually("there are four servers", async () => (await person.servers()).length === 4);
   assert.equal(await seedOf(person), "9");
   assert.equal(await person.choice("Servers").inputValue(), "4");
-  assert.deepEqual(problems, []);
 });
 
 test("without an address, the page starts a run; a new seed or number of servers starts another one", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "");
+  const { page, person } = await meet(visit, t, "");
   assert.equal((await person.servers()).length, 5);
   assert.equal(await hash(page), `#seed=${await seedOf(person)}&servers=5`);
   await person.reach(200);
@@ -63,21 +56,17 @@ test("without an address, the page starts a run; a new seed or number of servers
     assert.equal(await person.choice("Servers").inputValue(), String(count));
   }
   assert.match(await hash(page), /&servers=4$/);
-  assert.deepEqual(problems, []);
 });
 
 test("an invalid seed is reported with the allowed values, and changes nothing", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   // The panel narrows the logs, which then have fewer empty columns.
   await person.open("New run");
   await painted(page);
   const before = await person.words();
   for (const given of ["abc", "-1", "18446744073709551616", "1.5", ""]) {
     await type(person, given);
-    const said = await eventually(`“${given}” is reported`, async () => {
-      const text = await person.alert.innerText();
-      return text.includes(`“${given}”`) && text;
-    });
+    const said = await person.reported(`“${given}”`);
     assert.match(said, ALLOWED.seed);
     const field = person.field("Seed");
     assert.equal(await field.getAttribute("aria-invalid"), "true");
@@ -90,11 +79,10 @@ test("an invalid seed is reported with the allowed values, and changes nothing",
   await type(person, "42");
   await eventually("the message disappears", async () => (await person.alert.innerText()).trim() === "");
   assert.equal(await person.now(), 1_000, "the current seed does not start a new run");
-  assert.deepEqual(problems, []);
 });
 
 test("an invalid address is reported with the allowed values, and the run continues", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=7&servers=3&at=400");
+  const { page, person } = await meet(visit, t, "#seed=7&servers=3&at=400");
   const before = await person.words();
   for (const [bad, named, allowed] of [
     ["seed=abc", "“abc”", ALLOWED.seed],
@@ -104,22 +92,17 @@ test("an invalid address is reported with the allowed values, and the run contin
     ["cluster=5", "`cluster=5`", /seed=….*servers=…/],
   ]) {
     await go(page, `#${bad}`);
-    const said = await eventually(`${named} is reported`, async () => {
-      const text = await person.alert.innerText();
-      return text.includes(named) && text;
-    });
-    assert.match(said, allowed);
+    assert.match(await person.reported(named), allowed);
     assert.equal(await hash(page), `#${bad}`);
     assertSame(await person.words(), before);
   }
   const other = await meet(visit, t, "#servers=0");
   assert.match(await other.person.alert.innerText(), ALLOWED.servers);
   assert.equal((await other.person.servers()).length, 5, "a new page shows a run, too");
-  assert.deepEqual([...problems, ...other.problems], []);
 });
 
 test("a new address opens even if the page writes its old one at the same moment", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await eventually("the page has written its address", () => page.url().endsWith("#seed=42&servers=5&at=1000"));
   await page.evaluate(() => {
     const old = location.hash;
@@ -127,11 +110,10 @@ test("a new address opens even if the page writes its old one at the same moment
     history.replaceState(null, "", old);
   });
   await eventually("the new run opens", async () => (await person.servers()).length === 3);
-  assert.deepEqual(problems, []);
 });
 
 test("each way back from Build returns to the run", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=7&servers=3&at=400");
+  const { page, person } = await meet(visit, t, "#seed=7&servers=3&at=400");
   const follow = (name) => page.getByRole("link", { name, exact: true }).click();
   await person.pressLink("S1", "S3");
 
@@ -147,7 +129,6 @@ test("each way back from Build returns to the run", async (t) => {
     assert.deepEqual([await person.cuts(), await person.now()], [["S1–S3"], 400]);
     await eventually("the address has the run", async () => (await hash(page)).startsWith("#run="));
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a link to Build is repaired, or reported as damaged", async (t) => {

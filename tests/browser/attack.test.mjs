@@ -2,11 +2,11 @@
 // "Make it lie": the first attack, and each kind of move with the mouse, by touch and by keyboard.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { flawsOfDecision } from "./attack_layout.mjs";
 import { SIZES, hidden } from "./fit.mjs";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, meet } from "./person.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("./person.mjs").Person} Person */
@@ -14,14 +14,8 @@ import { eventually, meet } from "./person.mjs";
 /** @typedef {{ number: number, title: string, solution: string }} Level */
 /** @typedef {{ cut: (ids: number[]) => Promise<void>, press: (id: number) => Promise<void>, button: (name: string | RegExp) => Promise<void> }} Hands */
 
-/** @type {Awaited<ReturnType<typeof startVisit>>} */
-let visit;
-before(async () => {
-  visit = await startVisit({ hasTouch: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ hasTouch: true });
 
-const STILL = { media: { reducedMotion: /** @type {const} */ ("reduce") } };
 const panel = (/** @type {Page} */ page) => page.getByRole("region", { name: "Attack", exact: true });
 
 /** The names of the button that triggers the loss. */
@@ -145,7 +139,7 @@ for (const way of Object.keys(WAYS)) {
     const levels = solvable.filter(({ number }) => LEVELS_WITH_EACH_MOVE.includes(number));
     assert.deepEqual(kindsOfMoves(levels), kindsOfMoves(solvable));
 
-    const { page, person, problems } = await meet(visit, t, "#learn", STILL);
+    const { page, person } = await meet(visit, t, "#learn", STILL);
     const hands = WAYS[way](page, person);
     for (const level of levels) {
       // The previous level may have led here already.
@@ -158,12 +152,11 @@ for (const way of Object.keys(WAYS)) {
     await opened(page, final);
     await hands.button("I give up");
     await page.getByText(/3 of 9 attacks, with 6 moves/).waitFor();
-    assert.deepEqual(problems, []);
   });
 }
 
 test("the first attack runs at once, and its address gets the moves", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
+  const { page, person } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
   await panel(page).getByText("Can you make them lie?").waitFor();
   const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   const before = await now();
@@ -174,11 +167,10 @@ test("the first attack runs at once, and its address gets the moves", async (t) 
   await eventually("the address has the attack", async () => /^#attack=01-[a-z-]+&moves=/.test(await page.evaluate(() => location.hash)));
   await page.reload();
   await panel(page).getByText("Somebody made this cluster lie, in 1 move.").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the first moves of newcomers win or teach, and the next visit continues", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
+  const { page, person } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
   await person.server("S3").click();
   await page.getByRole("link", { name: "Take the tour" }).waitFor();
   await panel(page).getByText("The leader S1 is in a group of 4 of 5 servers").waitFor();
@@ -195,20 +187,18 @@ test("the first moves of newcomers win or teach, and the next visit continues", 
   await panel(page).getByText("has taken the place of x=2").waitFor();
   await page.goto(`${visit.url}?again`);
   await panel(page).getByRole("heading", { name: "Are two votes enough?" }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a link shows an attack, and asks for a better one", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "attacks/04-who-may-win.html#moves=100-cut-4-5_500-crash-2_600-heal");
+  const { page, person } = await meet(visit, t, "attacks/04-who-may-win.html#moves=100-cut-4-5_500-crash-2_600-heal");
   for (let waits = 0; waits < 40 && (await page.locator(".slip.torn").count()) === 0; waits++) await page.keyboard.press("ArrowRight");
   await panel(page).getByText("Can you do it in 2?").waitFor();
   await person.button("Try it").click();
   await panel(page).getByText("2 moves").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a presenter goes through an attack and back", async (t) => {
-  const { page, problems } = await meet(visit, t, "?view=present#attack=7", STILL);
+  const { page } = await meet(visit, t, "?view=present#attack=7", STILL);
   await panel(page).getByText("disk is slow").waitFor();
   const solution = ["Crash S3.", "Cut off S1 and S2.", "Restart S3."];
   const decision = ["receives x=2", "survive a crash", "Without the rule", "waits until"];
@@ -222,11 +212,10 @@ test("a presenter goes through an attack and back", async (t) => {
     await page.keyboard.press("PageUp");
     await panel(page).getByRole("heading", { name: words }).waitFor();
   }
-  assert.deepEqual(problems, []);
 });
 
 test("each stage after an attack fits each window", async (t) => {
-  const { page, problems } = await meet(visit, t, "#attack=9&moves=200-cut-1-2&edition=2", STILL);
+  const { page } = await meet(visit, t, "#attack=9&moves=200-cut-1-2&edition=2", STILL);
   await panel(page).getByText("Somebody made this cluster lie").waitFor();
 
   const found = [];
@@ -241,22 +230,19 @@ test("each stage after an attack fits each window", async (t) => {
     }
   }
   assert.deepEqual(found, []);
-  assert.deepEqual(problems, []);
 });
 
 test("the decision plays each side, and leads to other logs", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#attack=4&moves=100-cut-4-5_600-heal&edition=2", STILL);
+  const { page, person } = await meet(visit, t, "#attack=4&moves=100-cut-4-5_600-heal&edition=2", STILL);
   for (const name of ["Skip ahead", TRIGGER, "Switch the rule on", "Next", "Try other logs"]) await person.button(name).click();
   await eventually("the whiteboard is open", () => page.url().includes("#whiteboard"));
   await page.goBack();
   await page.getByText("What the rule checks").waitFor();
   for (const name of ["Next", "Next", "Next", "Play with the rule", "Play without the rule"]) await person.button(name).click();
   await page.locator(".slip.torn").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("an impossible attack is refused", async (t) => {
-  const { page, problems } = await meet(visit, t, "#attack=4&moves=100-explode");
+  const { page } = await meet(visit, t, "#attack=4&moves=100-explode");
   await page.getByText("“100-explode” is not a move").waitFor();
-  assert.deepEqual(problems, []);
 });

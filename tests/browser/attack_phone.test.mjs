@@ -1,15 +1,14 @@
 // Attacks on phones, at the heights that a browser's bars leave.
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 
 import { unreadable } from "./attack_layout.mjs";
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { resize } from "./layout.mjs";
 import { meet } from "./person.mjs";
 
-const visit = await startVisit({ reducedMotion: "reduce", hasTouch: true });
-after(() => visit.close());
+const visit = await sharedVisit({ reducedMotion: "reduce", hasTouch: true });
 
 const PHONES = [{ width: 390, height: 664 }, { width: 360, height: 640 }, { width: 375, height: 553 }];
 /** As narrow as the narrowest phone and as short as the shortest. */
@@ -18,7 +17,7 @@ const SMALLEST = { width: 360, height: 553 };
 const panelOf = (page) => page.getByRole("region", { name: "Attack", exact: true });
 
 test("the first attack shows its whole task, and offers the tour", async (t) => {
-  const { page, problems } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
+  const { page } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
   await panelOf(page).waitFor();
   for (const size of PHONES) {
     await resize(page, `${size.width}×${size.height}`);
@@ -28,7 +27,6 @@ test("the first attack shows its whole task, and offers the tour", async (t) => 
     const [verdict, ring] = [await page.locator(".verdict").boundingBox(), await page.locator(".stage").boundingBox()];
     assert.ok(verdict.y + verdict.height <= ring.y, "the receipt stays above the servers");
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a short phone shows either the servers or their logs", async (t) => {

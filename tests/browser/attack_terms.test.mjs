@@ -1,16 +1,12 @@
 // The first attack explains its terms.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ reducedMotion: "reduce", serviceWorkers: "block" });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ reducedMotion: "reduce" });
 
 const button = (page, name) => page.locator(".attack").getByRole("button", { name, exact: true, disabled: false });
 
@@ -39,7 +35,7 @@ function visibleWords() {
 
 for (const [width, height] of [[375, 553], [1280, 720]]) {
   test(`the first attack explains each term before it leads to the tour, at ${width}×${height}`, async (t) => {
-    const { page, person, problems } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
+    const { page, person } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
     await page.setViewportSize({ width, height });
     const known = new Set();
     const terms = (text) => text.toLowerCase().match(JARGON) ?? [];
@@ -76,6 +72,5 @@ for (const [width, height] of [[375, 553], [1280, 720]]) {
     assert.deepEqual([...known], ["leader", "commit", "majorit"]);
     await button(page, "Take the tour").click();
     await page.waitForURL(/#tour/);
-    assert.deepEqual(problems, []);
   });
 }

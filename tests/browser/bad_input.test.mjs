@@ -2,16 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { shot, startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit, shot } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 import { assertSame } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 /** Performs an action that the page must refuse, and returns the message. Nothing else may change. */
 async function refused(person, act) {
@@ -27,7 +23,7 @@ async function refused(person, act) {
 const withoutFields = (lines) => lines.filter((line) => !/textbox|combobox|option/.test(line));
 
 test("invalid requests are refused, and the form keeps its text", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.showOptions();
   const key = /key has 0 bytes, but must have 1 to 64/;
   assert.match(await refused(person, () => person.ask({ key: "", value: "1" })), key);
@@ -40,20 +36,18 @@ test("invalid requests are refused, and the form keeps its text", async (t) => {
   assert.equal((await person.requests()).length, 1);
   await person.ask({ client: "C2", value: "7" });
   assert.deepEqual((await person.requests()).map(({ outcome }) => outcome), ["waiting for S1", "unknown: timed out"]);
-  assert.deepEqual(problems, []);
 });
 
 test("an impossible shortcut shows a message", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.select("S1");
   assert.match(await refused(person, () => page.keyboard.press("t")), /S1 is already the leader/);
   await person.shortcut("c");
   assert.match(await refused(person, () => page.keyboard.press("t")), /S1 has crashed; restart it first/);
-  assert.deepEqual(problems, []);
 });
 
 test("after a panic, the page shows a report with the seed and the commands", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=7&servers=3&at=400");
+  const { page, person, problems } = await meet(visit, t, "#seed=7&servers=3&at=400", { expectsProblems: true });
   await person.shortcut("2", "c");
   await person.ask({ client: "C1", key: "x", value: "1" });
   // The program cannot continue if the browser refuses to draw.
@@ -91,18 +85,15 @@ test("after a panic, the page shows a report with the seed and the commands", as
   assert.equal((await person.servers()).length, 3);
 });
 
-test("the page reports a program that cannot be loaded", async (t) => {
-  // With a service worker, the browser would not request the files.
-  const first = await startVisit({ serviceWorkers: "block" });
-  t.after(() => first.close());
+test("the page reports a program that cannot be loaded", async () => {
   for (const [way, file, answer] of [
     ["no network", "**/*.wasm", (route) => route.abort()],
     ["not on the host", "**/*.js", (route) => route.fulfill({ status: 404, contentType: "text/plain", body: "not found" })],
     ["an incomplete file", "**/*.wasm", (route) => route.fulfill({ contentType: "application/wasm", body: "half a program" })],
   ]) {
-    const page = await first.context.newPage();
+    const page = await visit.context.newPage();
     await page.route(file, answer);
-    await page.goto(first.url);
+    await page.goto(visit.url);
     const said = await eventually(`${file}, ${way}: the page shows a message`, async () => {
       const alert = page.getByRole("alert");
       return (await alert.count()) > 0 && (await alert.innerText());
@@ -113,12 +104,10 @@ test("the page reports a program that cannot be loaded", async (t) => {
   }
 });
 
-test("a browser that is too old gets a message with the first versions that work", async (t) => {
-  const first = await startVisit({ serviceWorkers: "block" });
-  t.after(() => first.close());
+test("a browser that is too old gets a message with the first versions that work", async () => {
   const without = {
     "light-dark()": (page) =>
-      page.route(first.url, async (route) => {
+      page.route(visit.url, async (route) => {
         const response = await route.fetch();
         await route.fulfill({ response, body: (await response.text()).replace(/light-dark\((?!\))/g, "unknown(") });
       }),
@@ -128,9 +117,9 @@ test("a browser that is too old gets a message with the first versions that work
   const readme = await readFile(new URL("../../README.md", import.meta.url), "utf8");
   const [versions] = /Chrome \d+, Edge \d+, Firefox \d+, Safari [\d.]+/.exec(readme);
   for (const [feature, remove] of Object.entries(without)) {
-    const page = await first.context.newPage();
+    const page = await visit.context.newPage();
     await remove(page);
-    await Promise.all([page.waitForEvent("pageerror"), page.goto(first.url)]);
+    await Promise.all([page.waitForEvent("pageerror"), page.goto(visit.url)]);
     const said = await page.getByRole("alert").innerText();
     assert.ok(said.includes(versions) && said.endsWith(`This browser lacks ${feature}.\nRead the questions about Raft`), said);
     assert.equal(await page.locator("#app").innerText(), said, "the program does not start");

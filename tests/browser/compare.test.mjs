@@ -1,15 +1,11 @@
 // Comparisons: two clusters side by side that differ in some settings or in a broken rule.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { Person, eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 /** Returns a person who sees only one of the two clusters. */
 function side(page, letter) {
@@ -25,7 +21,7 @@ const form = (page) => page.getByRole("form", { name: "Compare with" });
 const terms = async (person) => Math.max(...(await person.servers()).map(({ term }) => term));
 
 test("a server that returns from a partition raises the term only without PreVote", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.cluster("Compare with…");
   await form(page).getByRole("button", { name: "etcd’s defaults" }).click();
   await strip(page).waitFor();
@@ -63,16 +59,14 @@ test("a server that returns from a partition raises the term only without PreVot
   // The address contains the whole comparison, with its moment.
   const parts = [/&with=.*pre_vote:true/, new RegExp(`&at=${end}(&|$)`)];
   await eventually("the address contains the comparison", () => parts.every((part) => part.test(page.url())));
-  const { page: again, problems: none } = await visit.open(page.url().slice(page.url().indexOf("#")));
-  t.after(() => again.close());
+  const { page: again } = await meet(visit, t, page.url().slice(page.url().indexOf("#")));
   await strip(again).waitFor();
   assert.deepEqual(await side(again, "A").servers(), await a.servers());
   assert.deepEqual(await side(again, "B").servers(), await b.servers());
-  assert.deepEqual([...problems, ...none], []);
 });
 
 test("with a broken rule in B, only B violates a property", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.say("compare with");
   await form(page).getByRole("combobox", { name: "Broken rule" }).selectOption("A server votes for candidates whose logs are behind its own.");
   await form(page).getByRole("button", { name: "Compare" }).click();
@@ -96,24 +90,22 @@ test("with a broken rule in B, only B violates a property", async (t) => {
   await strip(page).waitFor({ state: "detached" });
   await page.locator(".sentence").getByText(/^Leader Completeness is broken: /).waitFor();
   await eventually("the address contains only B", () => !page.url().includes("&with="));
-  assert.deepEqual(problems, []);
 });
 
 test("comparisons work with the keyboard, and report invalid settings", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=100");
+  const { page, person } = await meet(visit, t, "#seed=42&at=100");
   assert.equal(await person.say("compare with"), "Compare with…");
   await form(page).waitFor();
   await page.keyboard.press("Escape");
   await form(page).waitFor({ state: "detached" });
   await person.say("compare with");
   const compare = form(page).getByRole("button", { name: "Compare" });
-  const refused = (words) => eventually(`the page shows “${words}”`, async () => (await person.alert.first().innerText()).includes(words));
   await compare.press("Enter");
-  await refused("Both clusters would be the same");
+  await person.reported("Both clusters would be the same");
   const interval = form(page).getByRole("textbox", { name: "Heartbeat interval" });
   await interval.fill("9000");
   await compare.press("Enter");
-  await refused("9000");
+  await person.reported("9000");
   await interval.fill("20");
   await form(page).getByRole("checkbox", { name: "PreVote" }).press("Space");
   await compare.press("Enter");
@@ -129,5 +121,4 @@ test("comparisons work with the keyboard, and report invalid settings", async (t
   await card(page, "A").getByRole("button", { name: "Keep A" }).press("Enter");
   await strip(page).waitFor({ state: "detached" });
   await eventually("the address has no comparison any more", () => page.url().endsWith("#seed=42&servers=5"));
-  assert.deepEqual(problems, []);
 });

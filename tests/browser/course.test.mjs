@@ -1,21 +1,14 @@
 // The course: a first visit, each kind of question, the exam, and views for teachers.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, hash, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ hasTouch: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ hasTouch: true });
 
 const panel = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const answers = (page) => panel(page).getByRole("group", { name: "Answers" }).getByRole("button");
-const hash = (page) => page.evaluate(() => location.hash);
-/** Without motion, each beat shows its end at once. */
-const STILL = { media: { reducedMotion: "reduce" } };
 
 /** The ways to continue, and to give an answer. */
 const WAYS = {
@@ -41,7 +34,7 @@ async function follow(page, { next, answer }) {
 }
 
 test("the course continues at its last beat", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "", { wishes: { first: true }, ...STILL });
+  const { page, person } = await meet(visit, t, "", { wishes: { first: true }, ...STILL });
   await person.button("Play").waitFor();
   await person.goTo("Learn");
   await person.button(/^Lesson 1:/).click();
@@ -56,11 +49,10 @@ test("the course continues at its last beat", async (t) => {
   await page.goto(`${visit.url}?again`);
   await person.button("Write").waitFor();
   assert.equal(await panel(page).count(), 0, "the lab stays open");
-  assert.deepEqual(problems, []);
 });
 
 test("a beat plays at once, repeats on demand, and waits for the student", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=3&step=5");
+  const { page, person } = await meet(visit, t, "#lesson=3&step=5");
   const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   const slider = page.getByRole("slider", { name: "Progress of this step" });
   const from = await now();
@@ -78,7 +70,6 @@ test("a beat plays at once, repeats on demand, and waits for the student", async
   await person.button("Next").click();
   await page.waitForURL(/&step=6$/);
   await eventually("the next beat continues there", async () => (await now()) > stopped);
-  assert.deepEqual(problems, []);
 });
 
 /** Lessons 1 and 2 have each kind of question: a choice, a server, a message, marks and a slider. */
@@ -86,14 +77,13 @@ const LESSONS_WITH_EACH_QUESTION = 2;
 
 /** Follows the course from its start, through `count` lessons. */
 async function followCourse(t, way, count) {
-  const { page, problems } = await meet(visit, t, "#lesson=1", STILL);
+  const { page } = await meet(visit, t, "#lesson=1", STILL);
   const { scenarios } = await (await fetch(`${visit.url}lessons/index.json`)).json();
   for (const { title } of scenarios.slice(0, count)) {
     await page.getByText(title, { exact: true }).waitFor();
     await follow(page, way);
     await end(page).click();
   }
-  assert.deepEqual(problems, []);
 }
 
 for (const way of Object.keys(WAYS)) {
@@ -101,7 +91,7 @@ for (const way of Object.keys(WAYS)) {
 }
 
 test("two majorities share a server", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=1&step=13", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=1&step=13", STILL);
   // The mouse, the keyboard and a finger mark servers.
   await person.server("S1").click();
   await person.server("S3").focus();
@@ -118,7 +108,6 @@ test("two majorities share a server", async (t) => {
   await panel(page).getByText("Both groups contain S4.").waitFor();
   await person.button("Next").click();
   await panel(page).getByText("Any two majorities share at least one server.").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 for (const [width, height] of [[1280, 720], [390, 844]]) {
@@ -126,7 +115,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
     const covers = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
     // The beats before each question, and the end of an exercise before the next one.
     for (const suffix of ["#lesson=1&step=7", "#lesson=4&step=2", "#lesson=9&step=2", "#lesson=17&beat=3"]) {
-      const { page, person, problems } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
+      const { page, person } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
       const next = person.page.getByRole("button", { name: /^Next/ });
       const place = await next.boundingBox();
       await next.click();
@@ -136,13 +125,12 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
         assert.ok(!covers(place, box), `${suffix}: ${await answer.innerText()} is in the place of Next`);
         assert.ok(box.x >= 0 && box.x + box.width <= width && box.y + box.height <= height, `${suffix}: an answer is cut off`);
       }
-      assert.deepEqual(problems, []);
     }
   });
 }
 
 test("a click on a server answers a question, and a wrong answer shows its harm", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=4&step=3", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=4&step=3", STILL);
   await person.server("S4").click();
   await panel(page).getByText("is not right.").waitFor();
   await person.button("Next").click();
@@ -152,23 +140,21 @@ test("a click on a server answers a question, and a wrong answer shows its harm"
   assert.deepEqual((await person.holders("x=1")).sort(), ["S1", "S2", "S3"], "the lesson returns to the question");
   await person.button("Back").click();
   await answers(page).first().waitFor();
-  assert.deepEqual(problems, []);
 });
 
 /** Returns the variables that are pinned to the log of the last server. */
 const pins = async (person) => (await person.logGrid.getByRole("row").last().locator(".pin").allTextContents()).join(", ");
 
 test("the pins follow the text, also while the time stands still", async (t) => {
-  const { person, problems } = await meet(visit, t, "#lesson=3&step=13", STILL);
+  const { person } = await meet(visit, t, "#lesson=3&step=13", STILL);
   for (const expected of ["nextIndex 5", "matchIndex 0"]) {
     await person.button("Next").click();
     await eventually(`the pin of S5 is “${expected}”`, async () => (await pins(person)) === expected);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a lesson opens the card of a message by click, touch and key, and shows the variables that it names", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=3&step=16", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=3&step=16", STILL);
   const card = page.getByRole("complementary", { name: "Card" });
   const marked = async () => {
     const { x, y, width, height } = await page.locator(".packet").first().boundingBox();
@@ -195,11 +181,10 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
   await card.getByRole("table", { name: "Followers" }).waitFor();
   await page.keyboard.press("Escape");
   await card.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("the picture gives no answer away, and calls two leaders of one term alike", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=12", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=12", STILL);
   await answers(page).first().waitFor();
   assert.doesNotMatch(await person.ring.textContent(), /saved/);
   assert.equal(await person.logGrid.getByRole("button", { name: /committed|applied/ }).count(), 0);
@@ -209,11 +194,10 @@ test("the picture gives no answer away, and calls two leaders of one term alike"
   await page.goto(`${visit.url}#lesson=9&step=8`);
   await panel(page).getByText("Two leaders of the same term").waitFor();
   assert.deepEqual(await person.logGrid.getByRole("rowheader").getByText(/leader/).allTextContents(), ["leader", "leader"]);
-  assert.deepEqual(problems, []);
 });
 
 test("the course leads to the map and the practice, and the search finds its words", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=10&beat=99", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=10&beat=99", STILL);
   await person.button("See the map").click();
   await eventually("the map is open", async () => (await hash(page)) === "#learn");
   await page.goto(`${visit.url}#lesson=22&beat=99`);
@@ -233,11 +217,10 @@ test("the course leads to the map and the practice, and the search finds its wor
   await search.fill("glossary");
   await page.getByRole("option", { name: /remote procedure call/ }).click();
   await eventually("the definition leads to its lesson", async () => (await hash(page)).startsWith("#lesson=02-"));
-  assert.deepEqual(problems, []);
 });
 
 test("the exam counts first answers, and its result can be saved", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=22", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=22", STILL);
   await answers(page).first().waitFor();
   await answers(page).getByText("None").click();
   await panel(page).getByText("” is right.").waitFor();
@@ -246,11 +229,10 @@ test("the exam counts first answers, and its result can be saved", async (t) => 
   await page.getByRole("heading", { name: "Raft exam: 1 of 12 right" }).waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), person.button("Save as JSON").click()]);
   assert.equal(download.suggestedFilename(), "raftarium-exam.json");
-  assert.deepEqual(problems, []);
 });
 
 test("the result of the exam leads back to the lessons", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=16", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=16", STILL);
   await answers(page).getByText("Nobody can win").click();
   await panel(page).getByText("” is not right.").waitFor();
   await person.goTo("Learn");
@@ -263,7 +245,6 @@ test("the result of the exam leads back to the lessons", async (t) => {
   await person.button("Result of the exam").click();
   await person.button("6. A lost vote").click();
   await page.getByText("A lost vote", { exact: true }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 /** Returns the size of the type that a thing has on the screen. */
@@ -280,7 +261,7 @@ for (const [width, height] of [[1920, 1080], [1280, 720], [1280, 800]]) {
   test(`a lesson, a story and a run fill a projector with ${width}×${height}`, async (t) => {
     const scale = Math.min(width / 1920, height / 1080);
     for (const [suffix, words] of [["#lesson=4&step=2", "S1 gets two more writes"], ["#scenario=5&beat=6", "S3 commits b"], [PARTITION, / copies x=1 /]]) {
-      const { page, person, problems } = await meet(visit, t, `?view=present${suffix}`, { size: { width, height }, ...STILL });
+      const { page, person } = await meet(visit, t, `?view=present${suffix}`, { size: { width, height }, ...STILL });
       const sentence = page.getByRole("region", { name: /^(Lesson|Story)$/ }).getByText(words).first();
       await sentence.waitFor();
       const entry = person.logGrid.getByRole("button").last();
@@ -295,13 +276,12 @@ for (const [width, height] of [[1920, 1080], [1280, 720], [1280, 800]]) {
       }
       const ring = await person.ring.boundingBox();
       assert.ok(ring.height > 0.7 * height && ring.width > 0.4 * width, `${suffix}: the ring is small: ${JSON.stringify(ring)}`);
-      assert.deepEqual(problems, []);
     }
   });
 }
 
 test("a clicker works in the lab, too", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "?view=present#seed=42");
+  const { page, person } = await meet(visit, t, "?view=present#seed=42");
   await page.keyboard.press("PageDown");
   await eventually("the first mark is an election", async () => (await person.servers()).some(({ role }) => role === "candidate"));
   const first = await person.now();
@@ -309,19 +289,17 @@ test("a clicker works in the lab, too", async (t) => {
   await eventually("the next mark follows", async () => (await person.now()) > first);
   await page.keyboard.press("PageUp");
   await eventually("the first mark is back", async () => (await person.now()) === first);
-  assert.deepEqual(problems, []);
 });
 
 for (const [width, height] of [[640, 400], [800, 580], [960, 540]]) {
   test(`an embedded lesson and an embedded run fit into ${width}×${height}`, async (t) => {
     for (const suffix of ["?view=embed#lesson=6&step=9", "?view=embed#seed=42&at=1000"]) {
-      const { page, person, problems } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
+      const { page, person } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
       for (const thing of [person.ring, person.logGrid]) {
         const box = await thing.boundingBox();
         assert.ok(box.height > 150 && box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height, `${suffix}: ${JSON.stringify(box)}`);
       }
       assert.equal(await page.getByRole("banner").count(), 0, "no bar");
-      assert.deepEqual(problems, []);
     }
   });
 }

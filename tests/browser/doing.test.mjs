@@ -1,16 +1,12 @@
 // Menus, the palette and forms, with the mouse and the keyboard. Also explanations for impossible actions, and chaos.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { centre, eventually, meet } from "./person.mjs";
 import { pauseEveryRender } from "./rendering.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 /** Fails unless the list of events contains all these sentences. */
 async function happened(person, sentences) {
@@ -19,7 +15,7 @@ async function happened(person, sentences) {
 }
 
 test("the menu opens with the right button, the menu key and the key A, and returns the focus", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const { keyboard } = page;
   const focused = () => page.evaluate(() => document.activeElement.textContent);
   await person.server("S2").click({ button: "right" });
@@ -49,19 +45,17 @@ test("the menu opens with the right button, the menu key and the key A, and retu
     await person.menu.waitFor({ state: "detached" });
     assert.match(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), /^S3, /);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a double-click on a group of the menu opens it, and does nothing else", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.server("S1").click({ button: "right" });
   await person.menu.getByRole("menuitem", { name: "Disk", exact: true }).dblclick();
   await person.menu.getByRole("menuitem", { name: "Slow the disk", exact: true }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("time stops while a menu is open, and an impossible action shows the reason", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.play("1/100×");
   await person.server("S1").click({ button: "right" });
   await person.menu.waitFor();
@@ -78,13 +72,12 @@ test("time stops while a menu is open, and an impossible action shows the reason
   const before = await person.picture();
   await person.server("S1").click({ button: "right" });
   await item.press("Enter");
-  await eventually("the reason appears", async () => (await person.alert.innerText()).includes("S1 is already the leader"));
+  await person.reported("S1 is already the leader");
   assert.deepEqual(await person.picture(), before, "nothing changes");
-  assert.deepEqual(problems, []);
 });
 
 test("the palette finds actions by any word, and reports when there is none", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.shortcut("/");
   const field = page.getByRole("combobox", { name: "Search all actions" });
   await field.waitFor();
@@ -105,11 +98,10 @@ test("the palette finds actions by any word, and reports when there is none", as
   await page.keyboard.press("Enter");
   await field.waitFor({ state: "detached" });
   assert.equal((await person.see("S2")).role, "crashed");
-  assert.deepEqual(problems, []);
 });
 
 test("every action can be typed, without a mouse", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const steps = [
     ["crash s2", "Crash S2", "S2 loses power."],
     ["wipe s2", "Wipe the disk of S2", "The disk of S2 is wiped."],
@@ -129,11 +121,10 @@ test("every action can be typed, without a mouse", async (t) => {
   ];
   for (const [words, name] of steps) assert.equal(await person.say(words), name);
   await happened(person, steps.map(([, , sentence]) => sentence));
-  assert.deepEqual(problems, []);
 });
 
 test("servers can be added, replaced and removed, and leadership can be transferred", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.choose(person.server("S2"), "Make it leader", "Membership");
   await person.playUntil("S2 is the leader", async () => (await person.leader())?.id === "S2");
   await person.wait(200);
@@ -155,7 +146,6 @@ test("servers can be added, replaced and removed, and leadership can be transfer
   await happened(person, ["S6 becomes a voter, S3 is removed", "S7 becomes a learner", "S1 is removed"].map(asked));
   const members = (await person.entries()).filter(({ what }) => what.startsWith("members")).map(({ what }) => what);
   assert.ok(members.some((what) => what.includes("6") && what.includes("learner 7")), members.join("\n"));
-  assert.deepEqual(problems, []);
 });
 
 /** Returns the middle of the selected message. The other messages have no element. */
@@ -165,7 +155,7 @@ async function middle(person) {
 }
 
 test("a click on a message selects it", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.shortcut("n");
   const [x, y] = await middle(person);
   const { Sent, To } = await person.facts();
@@ -173,11 +163,10 @@ test("a click on a message selects it", async (t) => {
   await page.mouse.click(x + 4, y);
   await person.inspector.getByRole("heading", { name: "Message" }).waitFor();
   assert.deepEqual([(await person.facts()).Sent, (await person.facts()).To], [Sent, To]);
-  assert.deepEqual(problems, []);
 });
 
 test("messages can be held, released, duplicated, delayed and dropped", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const state = async () => (await person.facts()).State;
   const press = (name) => person.inspector.getByRole("button", { name, exact: true }).press("Enter");
   await person.shortcut("n");
@@ -194,13 +183,12 @@ test("messages can be held, released, duplicated, delayed and dropped", async (t
   await eventually("the message is lost", async () => (await state()) === "lost");
   // A lost message can no longer be delivered, and the page says so.
   await press("Deliver now");
-  await eventually("the action is refused", async () => (await person.alert.innerText()).includes("is not in flight"));
+  await person.reported("is not in flight");
   await happened(person, ["is held", "is released", "is duplicated", "is delayed", "is dropped"].map((act) => `A message ${act}.`));
-  assert.deepEqual(problems, []);
 });
 
 test("clients and log entries have menus", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const client = person.ring.locator(".client rect").first();
   await person.ask({ key: "x", value: "1" });
   await person.wait(100);
@@ -210,11 +198,10 @@ test("clients and log entries have menus", async (t) => {
   await person.logGrid.getByRole("button", { name: /^S1 index 1/ }).click({ button: "right" });
   await person.menu.getByRole("menuitem", { name: "Flip a bit" }).click();
   await happened(person, ["A bit flips on the disk of S1."]);
-  assert.deepEqual(problems, []);
 });
 
 test("forms set a disk, a clock, a later crash, and the settings of servers", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   /** Opens a form by typing, fills it in, and submits it. */
   const fill = async (words, name, fields, submit = "Change") => {
     await person.say(words);
@@ -253,16 +240,15 @@ test("forms set a disk, a clock, a later crash, and the settings of servers", as
   const form = person.form(`Settings of ${id}`);
   await form.getByRole("checkbox", { name: "Leader stickiness" }).uncheck();
   await form.getByRole("button", { name: "Change" }).click();
-  await eventually("the setting is refused", async () => (await person.alert.innerText()).includes("leader_stickiness"));
+  await person.reported("leader_stickiness");
   await form.getByRole("combobox", { name: "For" }).selectOption("all servers");
   await person.form("Settings of all servers").waitFor();
   await person.page.keyboard.press("Escape");
   await form.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("one search finds actions, settings, views and stories, and asks for the object", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const field = page.getByRole("combobox", { name: "Search all actions" });
   const list = page.getByRole("listbox", { name: "Matching actions" });
   const result = (group, name) => list.getByRole("group", { name: group }).getByRole("option", { name });
@@ -300,11 +286,10 @@ test("one search finds actions, settings, views and stories, and asks for the ob
   await page.keyboard.press("Escape");
   await person.say("Can a network partition cause two leaders?");
   await person.lesson.waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the cluster can have the defaults of etcd and Consul", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const leader = await person.leader();
   assert.equal(await person.say("etcd"), "Use etcd’s defaults");
   await happened(person, ["S1 gets new settings: election timeout 1 to 1.9 s, heartbeat interval 100 ms, PreVote on, CheckQuorum on, leader stickiness on, the check of membership changes on and proposal forwarding on."]);
@@ -320,18 +305,17 @@ test("the cluster can have the defaults of etcd and Consul", async (t) => {
   await form.getByRole("button", { name: "Change" }).click();
   await form.waitFor({ state: "detached" });
   assert.deepEqual(await person.leader(), leader);
-  assert.deepEqual(problems, []);
 });
 
 test("a link flaps and a disk stalls on a schedule, until they are ended", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const repeated = page.getByRole("list", { name: "Repeated faults" });
   await person.choose(person.link("S1", "S3"), "Flap…");
   const form = person.form("Let the link S1–S3 flap");
   await form.getByRole("textbox", { name: "Cut for" }).fill("0.2");
   await form.getByRole("textbox", { name: "Every" }).fill("0.1");
   await form.getByRole("button", { name: "Start" }).click();
-  await eventually("the times are refused", async () => (await person.alert.first().innerText()).includes("must be longer"));
+  await person.reported("must be longer");
   await form.getByRole("textbox", { name: "Every" }).fill("0.5");
   await form.getByRole("button", { name: "Start" }).click();
   await repeated.getByText("The link S1–S3 is cut for 0.2 s, every 0.5 s.").waitFor();
@@ -349,11 +333,10 @@ test("a link flaps and a disk stalls on a schedule, until they are ended", async
   assert.deepEqual(await person.cuts(), []);
   assert.equal(await person.say("clear all faults"), "Heal");
   await repeated.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("a menu opens beside its button, and possible actions come first", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const cluster = person.button("Cluster");
   await cluster.click();
   const [menu, button] = [await person.menu.boundingBox(), await cluster.boundingBox()];
@@ -371,11 +354,10 @@ test("a menu opens beside its button, and possible actions come first", async (t
   const apart = own.x + own.width <= opener.x || own.x >= opener.x + opener.width || own.y >= opener.y + opener.height || own.y + own.height <= opener.y;
   assert.ok(apart, JSON.stringify({ own, opener }));
   await page.keyboard.press("Escape");
-  assert.deepEqual(problems, []);
 });
 
 test("a form splits the network, with a bridge between the sides", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.cluster("Split the network…", "Faults");
   const form = person.form("Split the network");
   const sides = { S1: "group 1", S2: "group 1", S3: "bridge", S4: "group 2", S5: "group 2" };
@@ -385,11 +367,10 @@ test("a form splits the network, with a bridge between the sides", async (t) => 
   assert.deepEqual(await person.cuts(), ["S1–S4", "S1–S5", "S2–S4", "S2–S5"]);
   assert.equal(await person.say("clear all faults"), "Heal");
   assert.deepEqual(await person.cuts(), []);
-  assert.deepEqual(problems, []);
 });
 
 test("chaos continues until it is turned off, and then everything is healed", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.cluster("Wild chaos", "Chaos");
   const end = person.button("End: Chaos: wild");
   await person.reach(2_500);
@@ -400,11 +381,10 @@ test("chaos continues until it is turned off, and then everything is healed", as
   assert.deepEqual(await person.cuts(), []);
   assert.ok((await person.servers()).every(({ role }) => role !== "crashed"));
   await person.playUntil("there is a leader", () => person.leader());
-  assert.deepEqual(problems, []);
 });
 
 test("what is in a list stays in place when the list grows", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=2000");
+  const { page, person } = await meet(visit, t, "#seed=42&at=2000");
   for (const [tab, selector] of [["Logs", ".log .place, .log [role=columnheader]"], ["Events", "#events li"]]) {
     await person.showTab(tab);
     await page.locator(selector).first().waitFor();
@@ -416,7 +396,6 @@ test("what is in a list stays in place when the list grows", async (t) => {
     assert.ok((await page.locator(selector).count()) > (await known.evaluate((items) => items.length)), `${tab} has grown`);
     assert.equal(await known.evaluate((items) => items.filter((item) => !item.isConnected).length), 0, tab);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("Write takes a free client, although a slow device shows an older list of requests", async (t) => {

@@ -4,17 +4,16 @@ import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { createServer } from "node:http";
 import path from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { constants, createGzip } from "node:zlib";
 
-import { dist, startVisit, watchProblems } from "./harness.mjs";
+import { dist, sharedVisit, watchProblems } from "./harness.mjs";
 import { faults, resize, viewport } from "./layout.mjs";
 import { Person, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 import { awaitRendering } from "./rendering.mjs";
 
-const visit = await startVisit();
-after(() => visit.close());
+const visit = await sharedVisit();
 
 const FIRST = { wishes: { first: true } };
 /** A part of the picture that moves by less than this many pixels still covers its old centre on a laptop. */
@@ -152,7 +151,7 @@ test("a click during the download is acknowledged, and waits for the first leade
 });
 
 test("the welcome outlasts a reload and a visit, until it is dismissed", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "", FIRST);
+  const { page, person } = await meet(visit, t, "", FIRST);
   await eventually("the address has the run", () => page.url().includes("#seed="));
   await page.reload();
   await download(page).waitFor({ state: "detached" });
@@ -167,18 +166,16 @@ test("the welcome outlasts a reload and a visit, until it is dismissed", async (
   await page.goto(visit.url);
   await person.button("Write").waitFor();
   assert.equal(await welcome(page).count(), 0);
-  assert.deepEqual(problems, []);
 });
 
 test("the welcome leads to the first attack, and the next visit continues there", async (t) => {
-  const { page, problems } = await meet(visit, t, "", FIRST);
+  const { page } = await meet(visit, t, "", FIRST);
   await welcome(page).getByRole("link", { name: "Attack a cluster" }).click();
   await page.getByText("Can you make them lie?").waitFor();
   await eventually("the place is saved", () => page.evaluate(() => localStorage.getItem("raftarium-course") === ">1"));
 
   await page.goto(visit.url);
   await page.getByText("Can you make them lie?").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a Chinese browser is offered the Chinese tour, before and after the start", async (t) => {

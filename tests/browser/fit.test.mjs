@@ -1,20 +1,16 @@
 // Samples of the picture in small windows. `fit_every_beat.test.mjs` walks through all beats.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { FRAME, SIZES, hidden } from "./fit.mjs";
-import { STILL, hiddenInStory, ownExercise } from "./fit_walk.mjs";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { hiddenInStory, ownExercise } from "./fit_walk.mjs";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, meet } from "./person.mjs";
 import { Whiteboard } from "./whiteboard.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
-const ZOOMED = { size: SIZES["200 % zoom"], media: STILL };
+const ZOOMED = { size: SIZES["200 % zoom"], ...STILL };
 
 /** Returns an exercise in which three servers have a log of this length. */
 function withLog(length, say) {
@@ -25,13 +21,12 @@ function withLog(length, say) {
 }
 
 test("a long question leaves the picture whole in every window", async (t) => {
-  const { page, problems } = await meet(visit, t, ownExercise().address, ZOOMED);
+  const { page } = await meet(visit, t, ownExercise().address, ZOOMED);
   await page.getByRole("group", { name: "Answers" }).waitFor();
   for (const [name, size] of Object.entries({ ...SIZES, FRAME })) {
     await page.setViewportSize(size);
     assert.deepEqual(await hidden(page), [], name);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a long text scrolls by keyboard, and the next one begins at its top", async (t) => {
@@ -52,13 +47,12 @@ test("a long text scrolls by keyboard, and the next one begins at its top", asyn
 });
 
 test("long logs shrink to their terms, and longer ones show the entry in question", async (t) => {
-  const { page, problems } = await meet(visit, t, "#seed=42&at=1", ZOOMED);
+  const { page } = await meet(visit, t, "#seed=42&at=1", ZOOMED);
   assert.deepEqual((await hiddenInStory(page, withLog(15, "The logs are equal."))).found, []);
 
   await hiddenInStory(page, withLog(60, "Look at entry 21, and at x=24."));
   assert.deepEqual(await hidden(page, { entries: [] }), []);
   assert.ok((await hidden(page)).includes("the beginning of the logs is cut off"));
-  assert.deepEqual(problems, []);
 });
 
 test("the measurement finds each way to hide a server or an entry", async (t) => {
@@ -80,7 +74,7 @@ test("the measurement finds each way to hide a server or an entry", async (t) =>
 });
 
 test("the lab and the whiteboard show all servers at 200 % zoom", async (t) => {
-  const { page, person, problems } = await meet(visit, t, undefined, ZOOMED);
+  const { page, person } = await meet(visit, t, undefined, ZOOMED);
   // The logs of the lab are in a column that scrolls.
   const servers = async (also) => (await hidden(page, { also })).filter((flaw) => !/^(the log|entry) /.test(flaw));
   assert.deepEqual(await servers(), []);
@@ -92,5 +86,4 @@ test("the lab and the whiteboard show all servers at 200 % zoom", async (t) => {
   await page.evaluate(() => (location.hash = "#whiteboard"));
   await new Whiteboard(page).answered();
   assert.deepEqual(await hidden(page, { also: ['[aria-label="Logs by index"] [role=rowheader]'] }), []);
-  assert.deepEqual(problems, []);
 });

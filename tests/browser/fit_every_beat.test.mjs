@@ -2,23 +2,19 @@
 // also pass the layout test on every screen. Each walk stays in one page, without motion.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { flawsOfDecision, unreadable } from "./attack_layout.mjs";
 import { FRAME, SIZES, hidden } from "./fit.mjs";
-import { STILL, hiddenInStory, ownExercise, stories } from "./fit_walk.mjs";
-import { startVisit } from "./harness.mjs";
+import { hiddenInStory, ownExercise, stories } from "./fit_walk.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { WALKED_WINDOWS, faults, skipPainting, viewport } from "./layout.mjs";
-import { meet } from "./person.mjs";
+import { STILL, go, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 /** Walks through the stories in one page. */
 async function assertFit(t, all, { view = "", withLayout, ...options }) {
-  const { page, problems } = await meet(visit, t, `${view}#seed=42&at=1`, { media: STILL, ...options });
+  const { page } = await meet(visit, t, `${view}#seed=42&at=1`, { ...STILL, ...options });
   await skipPainting(page);
   const found = [];
   let beats = 0;
@@ -30,7 +26,6 @@ async function assertFit(t, all, { view = "", withLayout, ...options }) {
 
   t.diagnostic(`${beats} beats in ${all.length} stories`);
   assert.ok(found.length === 0, found.join("\n"));
-  assert.deepEqual(problems, []);
 }
 
 const course = async () => [...(await stories(visit, "lessons")), ownExercise()];
@@ -57,7 +52,7 @@ const STEPS_MAX = 40;
 
 /** Yields at each screen of an attack: its task, each hint, and each step from its solution to its ending. */
 async function* screensOfAttack({ page, person }, { number, title, file }) {
-  await page.evaluate((hash) => (location.hash = hash), `#attack=${number}`);
+  await go(page, `#attack=${number}`);
   await page.getByText(title, { exact: true }).first().waitFor({ state: "attached" });
   yield;
 
@@ -91,7 +86,7 @@ async function flawsOfAttack(page) {
 
 for (const size of WALKED_WINDOWS) {
   test(`every screen of the attacks is legible at ${size}`, async (t) => {
-    const met = await meet(visit, t, "#seed=42&at=1", { size: viewport(size), media: STILL });
+    const met = await meet(visit, t, "#seed=42&at=1", { size: viewport(size), ...STILL });
     await skipPainting(met.page);
     const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
 
@@ -104,16 +99,15 @@ for (const size of WALKED_WINDOWS) {
       }
     }
     assert.ok(found.length === 0, found.join("\n"));
-    assert.deepEqual(met.problems, []);
   });
 }
 
 test("every attack fits 200 % zoom, at its start and with all hints", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1", { size: SIZES["200 % zoom"], media: STILL });
+  const { page, person } = await meet(visit, t, "#seed=42&at=1", { size: SIZES["200 % zoom"], ...STILL });
   const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
   const found = [];
   for (const { number, title } of scenarios) {
-    await page.evaluate((hash) => (location.hash = hash), `#attack=${number}`);
+    await go(page, `#attack=${number}`);
     await page.getByText(title, { exact: true }).first().waitFor({ state: "attached" });
     found.push(...(await hidden(page)).map((flaw) => `attack ${number}: ${flaw}`));
 
@@ -122,7 +116,6 @@ test("every attack fits 200 % zoom, at its start and with all hints", async (t) 
     found.push(...(await hidden(page)).map((flaw) => `attack ${number} with hints: ${flaw}`));
   }
   assert.ok(found.length === 0, found.join("\n"));
-  assert.deepEqual(problems, []);
 });
 
 // These stories are many, and have the layout of the lessons. So they get only the smallest window.

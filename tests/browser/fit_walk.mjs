@@ -4,12 +4,10 @@
 import { deflateRawSync } from "node:zlib";
 import { hidden } from "./fit.mjs";
 import { faults } from "./layout.mjs";
+import { go } from "./person.mjs";
 
 /** @typedef {{ say?: string, focus?: string[], ask?: { answers?: { steps?: Step[] }[] } }} Step */
 /** @typedef {{ name: string, address: string, file: { title: string, group?: string, steps: Step[] } }} Story */
-
-/** Without motion, each beat shows its end at once. */
-export const STILL = { reducedMotion: "reduce" };
 
 /** The first word of an address, for each folder of the page. */
 const SHELVES = { lessons: "lesson", scenarios: "scenario", mistakes: "mistake" };
@@ -127,7 +125,7 @@ async function position(key) {
  * @param {import("playwright-core").Page} page @param {Story} story
  */
 export async function hiddenInStory(page, { name, file, address }, { withLayout = false } = {}) {
-  await page.evaluate((hash) => (location.hash = hash), `${address}&beat=1`);
+  await go(page, `${address}&beat=1`);
   await page.waitForFunction(isOpen, file.title);
 
   const beats = beatsOf(file.steps);

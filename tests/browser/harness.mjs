@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import { painted } from "./picture.mjs";
@@ -96,8 +97,8 @@ function fileFor(folder, pathname) {
  *
  * @example
  * const visit = await startVisit();
- * after(() => visit.close());
  * const { page, problems } = await visit.open("#seed=7", { media: { colorScheme: "dark" } });
+ * await visit.close();
  *
  * @param {import("playwright-core").BrowserContextOptions & { folder?: string, installs?: boolean, realistic?: boolean }} [options]
  */
@@ -152,7 +153,8 @@ export async function startVisit({
       });
       await page.addInitScript(({ first, large, last, again }) => {
         // Runs only once per page, so that a reload keeps the choices made since. All pages share one storage.
-        if (sessionStorage.getItem("begun")) return;
+        // Back can lead to the empty page, which has no storage.
+        if (location.href === "about:blank" || sessionStorage.getItem("begun")) return;
         sessionStorage.setItem("begun", "yes");
         if (!again) localStorage.clear();
         const wish = (key, value) => (value ? localStorage.setItem(key, value) : localStorage.removeItem(key));
@@ -175,6 +177,17 @@ export async function startVisit({
       await rm(profile, { recursive: true, force: true, maxRetries: 3 });
     },
   };
+}
+
+/**
+ * Starts the visit that the tests of a file share, and closes it after the last test.
+ *
+ * @param {Parameters<typeof startVisit>[0]} [options]
+ */
+export async function sharedVisit(options) {
+  const visit = await startVisit(options);
+  after(() => visit.close());
+  return visit;
 }
 
 /** Playwright writes this warning to the page's console when `serviceWorkers` is "block". */

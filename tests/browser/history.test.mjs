@@ -1,25 +1,16 @@
 // No work disappears: Back and Forward, the Undo of a new run, reloads, and links that chats have changed.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, go, hash, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
-const STILL = { media: { reducedMotion: "reduce" } };
-
-const hash = (page) => page.evaluate(() => location.hash);
 const entries = (page) => page.evaluate(() => history.length);
-const go = (page, address) => page.evaluate((to) => (location.hash = to), address);
 const otherBranches = (page) => page.getByRole("list", { name: "Other branches" }).getByRole("listitem");
 const shows = (person, count) => eventually(`${count} servers`, async () => (await person.servers()).length === count);
-const reported = (person, words) => eventually(String(words), async () => words.test(await person.alert.innerText()));
 
 async function reload(page) {
   await page.reload();
@@ -46,7 +37,7 @@ async function chooseServers(person, count) {
 
 test("Back and Forward move between runs and places, also after a reload and a visit to Build", async (t) => {
   const met = await meet(visit, t, "#seed=42&at=1000", STILL);
-  const { page, person, problems } = met;
+  const { page, person } = met;
   const first = await entries(page);
   await branchOff(person);
   assert.equal(await entries(page), first, "work within a run adds no entry");
@@ -81,7 +72,6 @@ test("Back and Forward move between runs and places, also after a reload and a v
   await page.goBack();
   await isBranched(met);
   assert.equal((await person.see("S4")).role, "crashed");
-  assert.deepEqual(problems, []);
 
   await page.goBack();
   assert.equal(page.url(), "about:blank", "the first entry is no trap");
@@ -89,10 +79,10 @@ test("Back and Forward move between runs and places, also after a reload and a v
 
 test("Undo takes a new run back, also after a reload", async (t) => {
   const met = await meet(visit, t);
-  const { page, person, problems } = met;
+  const { page, person } = met;
   await branchOff(person);
   await person.pick("New run", "Start from the beginning");
-  await reported(person, /new run\. Undo \(z\)/);
+  await person.reported(/new run\. Undo \(z\)/);
   assert.equal(await person.now(), 0);
   await person.shortcut("z");
   await isBranched(met);
@@ -101,7 +91,6 @@ test("Undo takes a new run back, also after a reload", async (t) => {
   await reload(page);
   await person.shortcut("z");
   await isBranched(met);
-  assert.deepEqual(problems, []);
 });
 
 test("a reload keeps the way back to a lesson and to an attack, and each tab has its own", async (t) => {
@@ -114,17 +103,16 @@ test("a reload keeps the way back to a lesson and to an attack, and each tab has
     tabs.push({ ...met, link });
   }
 
-  for (const { page, problems, link } of tabs) {
+  for (const { page, link } of tabs) {
     await reload(page);
     await page.getByRole("button", { name: /^Back to the / }).click();
     await eventually(`the page returns to ${link}`, async () => (await hash(page)) === link);
-    assert.deepEqual(problems, []);
   }
 });
 
 test("without storage, the page warns, Back still works, and a reload keeps the displayed branch", async (t) => {
   const met = await meet(visit, t);
-  const { page, person, problems } = met;
+  const { page, person } = met;
   await page.evaluate(() => {
     for (let size = 1 << 22, key = 0; size >= 1; ) {
       try {
@@ -135,20 +123,19 @@ test("without storage, the page warns, Back still works, and a reload keeps the 
     }
   });
   await branchOff(person);
-  await reported(person, /storage is full or blocked/);
+  await person.reported(/storage is full or blocked/);
 
   await chooseServers(person, 3);
   await page.goBack();
   await isBranched(met);
   await reload(page);
   assert.equal((await person.see("S3")).role, "crashed");
-  assert.deepEqual(problems, []);
 });
 
 test("a link opens after a chat has changed it", async (t) => {
   const run = "#run=1.ryGo7ZpLbsIwEEBvFNnxjD-9S1WpqrroojtWXJ7xB7CIJwwKQkSaLRkZSF4Qec9HDVuvDltGWlSsqKg0rzBuKr4e1KpSqkq7WoOscj3Cd5XLi8Wtfv3T7UIf4a9VlnZUkl3MMLu0BZ7XXeqtsam8JIBowAX6R-wSPcBVyTRuMX11yYjPz4uGirgi_o6IOwniThFXxHeLOEgQB0VcEd8t4ihBHBVxRXy3iHvWhHYqpfhk3Gg8eqHoKfGCF0lYXGyLYFW24-RxXiPJ1oCVNYRGHdeWsA-fxZn3RtYvXPbQb5U5_nT3fg9g8lGSXeqkEwnL_us4Xlh6M6UI931lmUOJrCuTfjXp1JmwjY66SJQAbQNVlZv3Y0bnkCbEwF2MxWQUWen-YsCSrc_8I3Y47yfLO_0IQUKXeu-H-f5BZ3_zNp0T";
   const link = `${run}&at=295.573`;
-  const { page, person, problems } = await meet(visit, t, `${link}.`);
+  const { page, person } = await meet(visit, t, `${link}.`);
   assert.equal(await person.now(), 295);
 
   await go(page, "#seed=7&at=1");
@@ -156,31 +143,29 @@ test("a link opens after a chat has changed it", async (t) => {
   await go(page, link.replace(/.{70}/g, "$&\n> "));
   await eventually("the quoted link opens", async () => (await person.now()) === 295);
   assert.equal((await person.alert.innerText()).trim(), "");
-  assert.deepEqual(problems, []);
 });
 
 test("an unreadable link stays in the address bar until the user begins to work", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#run=1.cutOff");
+  const { page, person } = await meet(visit, t, "#run=1.cutOff");
   // The test lets the delay of the address pass. A new clock can't cancel older timers, so the page starts again.
   await page.clock.install();
   await reload(page);
-  await reported(person, /incomplete or changed.*still in the address bar/);
+  await person.reported(/incomplete or changed.*still in the address bar/);
   await person.shortcut("1");
   await page.clock.runFor(1_100);
   assert.equal(await hash(page), "#run=1.cutOff");
 
   await go(page, "#lesson=nope");
-  await reported(person, /There is no lesson “nope”/);
+  await person.reported(/There is no lesson “nope”/);
   await page.clock.runFor(1_100);
   assert.equal(await hash(page), "#lesson=nope");
 
   await person.shortcut("c");
   await eventually("the address has the run", async () => /^#run=1\.[\w-]{30}/.test(await hash(page)));
-  assert.deepEqual(problems, []);
 });
 
 test("the page follows an address that changes while it starts", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   // Like a Back just before the page listens for it.
   await page.addInitScript(() => {
     EventTarget.prototype.addEventListener = new Proxy(EventTarget.prototype.addEventListener, {
@@ -195,5 +180,4 @@ test("the page follows an address that changes while it starts", async (t) => {
 
   await eventually("the page shows the other run", async () => (await person.servers()).length === 3);
   await page.waitForURL(/#seed=7&servers=3/);
-  assert.deepEqual(problems, []);
 });

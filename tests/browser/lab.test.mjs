@@ -1,16 +1,15 @@
 // The lab at first sight: four buttons, and a sentence that follows them.
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { box, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
-const visit = await startVisit();
-after(() => visit.close());
+const visit = await sharedVisit();
 
 test("four buttons lead through a commit, a split and a lost write", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const hasHeard = await person.listen();
 
   await person.button("Write").click();
@@ -44,7 +43,6 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
 
   await person.showTab("Events");
   await person.events.waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("on a phone, a card never hides its entry", async (t) => {

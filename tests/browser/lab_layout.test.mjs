@@ -1,16 +1,15 @@
 // The arrangement of the lab: things are where a newcomer looks for them, and they fit between the bars of a browser.
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { hidden } from "./fit.mjs";
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { WINDOWS, faults, resize } from "./layout.mjs";
 import { illegible } from "./looks.mjs";
-import { box, eventually, meet } from "./person.mjs";
+import { STILL, box, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
-const visit = await startVisit();
-after(() => visit.close());
+const visit = await sharedVisit();
 
 /** Two leaders after a partition. The old leader has an entry that can't commit. */
 const PARTITION =
@@ -20,7 +19,6 @@ const SENTENCE_AND_BUTTONS = [".story .headline", ".first button", ".time .track
 const ELECTION = "#seed=42&at=176";
 /** The windows of all places, a phone on its side, and two tablets. */
 const STAGE_WINDOWS = [...WINDOWS, "360×640", "844×340", "1024×690", "1024×768"];
-const STILL = { media: { reducedMotion: "reduce" } };
 
 test("the empty lab has at most 21 buttons, links and lists", async (t) => {
   const { page } = await meet(visit, t, "#seed=42&servers=5");
@@ -33,7 +31,7 @@ test("the empty lab has at most 21 buttons, links and lists", async (t) => {
 });
 
 test("two clicks add a server, take a snapshot, or open Figure 8", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
 
   await person.cluster("Add a server");
   await person.server("S6").waitFor();
@@ -45,11 +43,10 @@ test("two clicks add a server, take a snapshot, or open Figure 8", async (t) => 
   await person.button("Questions").click();
   await page.getByRole("option", { name: "Can an entry be lost although a majority has it?" }).click();
   await page.waitForURL(/#question=figure-8(&|$)/);
-  assert.deepEqual(problems, []);
 });
 
 test("Escape closes one thing at a time, and leaves the keys to the page", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.showTab("Events");
   await person.select("S1");
   await person.cluster("Read or write a key…");
@@ -63,7 +60,6 @@ test("Escape closes one thing at a time, and leaves the keys to the page", async
 
   await page.keyboard.press("2");
   await eventually("the key selects a server", async () => (await person.see("S2")).selected);
-  assert.deepEqual(problems, []);
 });
 
 /** Returns the hidden parts of the stage and the flaws of its labels in each window, one per line. */
@@ -164,7 +160,7 @@ test("a comparison fits a laptop with the story and the four buttons", async (t)
 });
 
 test("the reason for the headline leaves the sentence and the ring in sight, until the next action", async (t) => {
-  const { page, person, problems } = await meet(visit, t, ELECTION);
+  const { page, person } = await meet(visit, t, ELECTION);
   const reason = page.getByRole("region", { name: "Reason" });
   await person.stage.getByRole("button", { name: /^Why\? / }).click();
 
@@ -176,11 +172,10 @@ test("the reason for the headline leaves the sentence and the ring in sight, unt
 
   await person.button("Split").click();
   await reason.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("on a phone, a reason in the history opens whole, and each action brings the newest sentence back", async (t) => {
-  const { page, person, problems } = await meet(visit, t, PARTITION);
+  const { page, person } = await meet(visit, t, PARTITION);
   await resize(page, "360×640");
   await person.showTab("History");
   const sentences = person.history.getByRole("listitem");
@@ -199,7 +194,6 @@ test("on a phone, a reason in the history opens whole, and each action brings th
     await person.history.locator(".reason").waitFor({ state: "detached" });
     await eventually(`the history follows ${action}`, () => isInSight(sentences.last()));
   }
-  assert.deepEqual(problems, []);
 });
 
 test("Tab reaches one sentence of the history, and the arrow keys reach the others", async (t) => {
@@ -244,20 +238,18 @@ async function flaws(page, person, sizes) {
 }
 
 test("no label of the lab overlaps another, is cut off, or is smaller than 11 px", async (t) => {
-  const { page, person, problems } = await meet(visit, t, PARTITION);
+  const { page, person } = await meet(visit, t, PARTITION);
 
   assert.equal(await flaws(page, person, STAGE_WINDOWS), "");
-  assert.deepEqual(problems, []);
 });
 
 test("the labels also fit in large type", async (t) => {
-  const { page, person, problems } = await meet(visit, t, PARTITION);
+  const { page, person } = await meet(visit, t, PARTITION);
   await person.open("Help and settings");
   await page.getByLabel("Large type").check();
   await page.keyboard.press("Escape");
 
   assert.equal(await flaws(page, person, ["360×640", "1280×720", "1920×1080"]), "");
-  assert.deepEqual(problems, []);
 });
 
 test("the check of the labels notices each kind of flaw", async (t) => {

@@ -1,17 +1,13 @@
 // What every lesson offers: definitions, feedback, "Go deeper" and a task.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { STILL, ownExercise } from "./fit_walk.mjs";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { ownExercise } from "./fit_walk.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { WINDOWS, faults, resize, viewport } from "./layout.mjs";
-import { meet } from "./person.mjs";
+import { STILL, go, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 const { address } = ownExercise({
   version: 1,
@@ -26,7 +22,7 @@ const { address } = ownExercise({
 
 test("a definition opens by tap and by key, within the window, and nothing moves", async (t) => {
   const size = viewport("375×553");
-  const { page, person, problems } = await meet(visit, t, address, { size, media: STILL });
+  const { page, person } = await meet(visit, t, address, { size, ...STILL });
   const text = person.lesson.getByText("Leaders need a quorum, and **my stars** stay.");
   await text.waitFor();
   const boxes = () => Promise.all([person.lesson, person.button("quorum"), person.button("Yes")].map((part) => part.boundingBox()));
@@ -45,11 +41,10 @@ test("a definition opens by tap and by key, within the window, and nothing moves
   await page.keyboard.press("Escape");
   await definition.waitFor({ state: "hidden" });
   await text.waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a question has Again, and stays visible with a whole sentence about the answer", async (t) => {
-  const { page, person, problems } = await meet(visit, t, address);
+  const { page, person } = await meet(visit, t, address);
   await person.button("Again").click();
 
   const verdicts = {
@@ -63,15 +58,14 @@ test("a question has Again, and stays visible with a whole sentence about the an
     await person.lesson.getByText(`Are two of five enough? ${verdict}`, { exact: true }).waitFor();
     await person.button("Back").click();
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a lecture opens an old link at its passage, and a clicker can enter or skip Go deeper", async (t) => {
   const lecture = ownExercise({ version: 1, title: "Logs", parts: [{ lesson: "03-copying-the-log" }] }).address;
-  const { page, person, problems } = await meet(visit, t, `?view=present${lecture}&part=1&beat=4`, { media: STILL });
+  const { page, person } = await meet(visit, t, `?view=present${lecture}&part=1&beat=4`, STILL);
   await page.waitForURL(/&part=1&step=8$/);
 
-  await page.evaluate((hash) => (location.hash = hash), `${lecture}&part=1&step=99`);
+  await go(page, `${lecture}&part=1&step=99`);
   const offer = person.button("Go deeper");
   await offer.waitFor();
   await page.keyboard.press("b");
@@ -80,19 +74,17 @@ test("a lecture opens an old link at its passage, and a clicker can enter or ski
   await offer.waitFor();
   await page.keyboard.press("PageDown");
   await page.waitForURL(/&part=end$/);
-  assert.deepEqual(problems, []);
 });
 
 test("a lesson and the lab replace each other", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=1&step=2", { media: STILL });
+  const { page, person } = await meet(visit, t, "#lesson=1&step=2", STILL);
   await person.enterLab();
-  await page.evaluate((hash) => (location.hash = hash), address);
+  await go(page, address);
   await person.button("Yes").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the task with the most buttons fits each window, and leads back to its lesson", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=4&step=99", { media: STILL });
+  const { page, person } = await meet(visit, t, "#lesson=4&step=99", STILL);
   await person.button("Try it yourself").click();
   await person.button("Write").waitFor();
   await person.button("Heal", { disabled: true }).waitFor();
@@ -105,5 +97,4 @@ test("the task with the most buttons fits each window, and leads back to its les
   }
   await person.button("Back").click();
   await person.button("Go deeper").waitFor();
-  assert.deepEqual(problems, []);
 });

@@ -1,18 +1,14 @@
 // Links: cut and healed one by one, all at once, along a line, and around a server, with the mouse and with keys.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { box, eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 test("a click cuts a link, another click heals it, and one direction can be cut", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const state = async () => (await person.links())["S1–S3"];
   await person.pressLink("S1", "S3");
   assert.deepEqual(await person.cuts(), ["S1–S3"]);
@@ -33,11 +29,10 @@ test("a click cuts a link, another click heals it, and one direction can be cut"
   assert.equal(await state(), "cut");
   await person.pressLink("S1", "S3");
   assert.equal(await state(), "connected");
-  assert.deepEqual(problems, []);
 });
 
 test("links can be cut and healed with the keyboard", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const { keyboard } = page;
   const focused = () => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? "");
   await page.getByRole("link", { name: "Skip to the cluster" }).press("Enter");
@@ -58,11 +53,10 @@ test("links can be cut and healed with the keyboard", async (t) => {
   assert.deepEqual(await person.cuts(), ["S1–S3", "S1–S4"]);
   await keyboard.press("h");
   assert.deepEqual(await person.cuts(), []);
-  assert.deepEqual(problems, []);
 });
 
 test("the inspector isolates a server, and heals its links", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.select("S2");
   await person.button("Isolate").click();
   assert.deepEqual(await person.cuts(), ["S1–S2", "S2–S3", "S2–S4", "S2–S5"]);
@@ -70,11 +64,10 @@ test("the inspector isolates a server, and heals its links", async (t) => {
   await person.button("Heal its links").click();
   assert.deepEqual(await person.cuts(), []);
   assert.equal((await person.see("S2")).cutOff, false);
-  assert.deepEqual(problems, []);
 });
 
 test("a drawn line separates the servers on its two sides", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   for (const ids of [["S1"], ["S2", "S3"], ["S1", "S5"]]) {
     await person.drawAround(ids);
     await eventually("the links are cut", async () => (await person.cuts()).length > 0);
@@ -89,22 +82,18 @@ test("a drawn line separates the servers on its two sides", async (t) => {
   const picture = await box(person.ring);
   const y = picture.y + picture.height - 4;
   await person.draw({ x: picture.x + picture.width * 0.4, y }, { x: picture.x + picture.width * 0.9, y });
-  await eventually("the page shows a message", async () => (await person.alert.innerText()).includes("one side"));
+  await person.reported("one side");
   assert.deepEqual(await person.cuts(), []);
-  assert.deepEqual(problems, []);
 });
 
 test("the name of a link and the inspector show its faults", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const state = async () => (await person.links())["S1–S2"];
   /** Opens the link's menu with the keyboard and chooses an item. */
   const choose = async (name, group) => {
     await person.link("S1", "S2").focus();
     await page.keyboard.press("a");
-    await person.menu.waitFor();
-    if (group) await person.menu.getByRole("menuitem", { name: group, exact: true }).click();
-    await person.menu.getByRole("menuitem", { name, exact: true }).click();
-    await person.menu.waitFor({ state: "detached" });
+    await person.chooseInMenu(name, group);
   };
   await choose("Slow", "Delivery");
   assert.equal(await state(), "connected, slow");
@@ -140,7 +129,7 @@ test("the name of a link and the inspector show its faults", async (t) => {
   for (const [value, says] of [["5", "must be at least as long"], ["nothing", "“nothing” is not a number"]]) {
     await longest.fill(value);
     await all.getByRole("button", { name: "Change" }).click();
-    await eventually("the invalid setting is reported", async () => (await person.alert.innerText()).includes(says));
+    await person.reported(says);
   }
   await longest.fill(usual);
   await shortest.fill(least);
@@ -148,5 +137,4 @@ test("the name of a link and the inspector show its faults", async (t) => {
   await all.getByRole("button", { name: "Change" }).click();
   await page.getByText("All links: messages duplicated").waitFor();
   assert.ok(Object.values(await person.links()).every((words) => words === "connected, messages duplicated"));
-  assert.deepEqual(problems, []);
 });

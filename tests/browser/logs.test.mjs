@@ -1,16 +1,12 @@
 // The logs: their visible columns, and the marks on the way to a commit.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { violations } from "./looks.mjs";
 import { box, eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ viewport: { width: 1280, height: 720 } });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ viewport: { width: 1280, height: 720 } });
 
 /** Returns the indexes whose columns are wholly visible, between the names and the edge of the logs. */
 function wholeColumns(person) {
@@ -31,7 +27,7 @@ function hasColumns(person, count, index) {
 }
 
 test("short logs are large, and long logs shrink and then scroll", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1000");
   const cell = (index) => person.logGrid.getByRole("button", { name: new RegExp(`^S2 index ${index}, `) });
   const has = async (index) => (await person.entries()).some((entry) => entry.index === index && entry.applied);
 
@@ -63,11 +59,10 @@ test("short logs are large, and long logs shrink and then scroll", async (t) => 
 
   await page.setViewportSize({ width: 390, height: 844 });
   await hasColumns(person, 5, first + 2);
-  assert.deepEqual(problems, []);
 });
 
 test("a commit is marked for a while, also after a jump in time", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { person } = await meet(visit, t, "#seed=42&at=1000");
   const mark = person.logGrid.locator(".indexes .just").first();
   await person.say("send 20 requests");
   await person.reach(1_060);
@@ -75,11 +70,10 @@ test("a commit is marked for a while, also after a jump in time", async (t) => {
 
   await person.seek(1_000);
   await mark.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("an arriving entry lights its cell and its name, and leaves older cells alone", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1000");
   const isApplied = async (index) => (await person.entries()).filter((entry) => entry.index === index && entry.applied).length === 5;
   await person.button("Write").click();
   await person.reach(1_010);
@@ -98,7 +92,6 @@ test("an arriving entry lights its cell and its name, and leaves older cells alo
   await person.button("Write").click();
   await person.playUntil("x=2 is applied", () => isApplied(3));
   assert.equal(await page.evaluate(() => globalThis.changes), 0);
-  assert.deepEqual(problems, []);
 });
 
 test("only a forged entry has the red edge, and the banner tells when the rule broke", async (t) => {

@@ -1,18 +1,17 @@
 // The map of "Learn".
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { meet } from "./person.mjs";
 
-const visit = await startVisit({ reducedMotion: "reduce" });
-after(() => visit.close());
+const visit = await sharedVisit({ reducedMotion: "reduce" });
 
 const here = (page) => page.locator('[aria-current="step"]');
 
 test("the map shows the path, the minutes and the place, and leads back to that moment", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=3&step=4");
+  const { page, person } = await meet(visit, t, "#lesson=3&step=4");
   const position = page.getByRole("img", { name: /^Step 4 of/ }).first();
   await position.waitFor();
 
@@ -30,11 +29,10 @@ test("the map shows the path, the minutes and the place, and leads back to that 
   await page.reload();
   await here(page).getByText("Copying the log").click();
   await position.waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the tour comes first, and the map remembers its chapter", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#learn");
+  const { page, person } = await meet(visit, t, "#learn");
   assert.match(await page.locator(".station").first().textContent(), /^Raft in ten minutes Start here/);
 
   await person.button("Take the tour").click();
@@ -45,11 +43,10 @@ test("the tour comes first, and the map remembers its chapter", async (t) => {
   await page.reload();
   await person.button("Continue the tour").click();
   await page.locator('.tour[data-screen="replication"]').waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the map leads to an attack and to the library by keyboard", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#learn");
+  const { page, person } = await meet(visit, t, "#learn");
   await page.getByText("Make it lie").waitFor();
 
   await person.button("Questions").press("Enter");
@@ -58,5 +55,4 @@ test("the map leads to an attack and to the library by keyboard", async (t) => {
 
   await page.getByRole("button", { name: /^Attack 4:/ }).press("Enter");
   await page.waitForURL(/#attack=04/);
-  assert.deepEqual(problems, []);
 });

@@ -51,6 +51,3 @@ export async function manyTerms(person, count) {
     await person.wait(50);
   }
 }
-
-/** Waits until a dialog or a form shows an error. */
-export const refused = (person, words) => eventually(`the page shows “${words}”`, async () => (await person.alert.first().innerText()).includes(words));

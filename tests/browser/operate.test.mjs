@@ -2,15 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ acceptDownloads: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ acceptDownloads: true });
 
 /** Opens a tool with the search, and returns its panel. */
 async function operate(person, name = "Quorum manager") {
@@ -19,7 +15,7 @@ async function operate(person, name = "Quorum manager") {
 }
 
 test("a person replaces a dead server step by step", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.say("crash S5");
   const panel = await operate(person);
   await panel.getByRole("button", { name: "New server" }).click();
@@ -34,11 +30,10 @@ test("a person replaces a dead server step by step", async (t) => {
   await panel.getByText("S6 replaced S5.").waitFor();
   await panel.getByText("Passed: the logs agree").waitFor();
   await panel.getByText("You can lose any 2 servers.").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the autopilot keeps enough voters, and a plan restarts the dead one first", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.say("crash S4");
   const panel = await operate(person);
   await panel.getByRole("checkbox", { name: "Remove dead servers after 2 s" }).check();
@@ -51,11 +46,10 @@ test("the autopilot keeps enough voters, and a plan restarts the dead one first"
   assert.ok(await panel.getByRole("checkbox", { name: "S5" }).isChecked(), "four voters are the minimum");
   await panel.getByRole("button", { name: "Restart all" }).click();
   assert.match(await panel.getByRole("listitem").filter({ hasText: /restart S/i }).first().innerText(), /restart S5/i);
-  assert.deepEqual(problems, []);
 });
 
 test("a measurement shows its progress, can be cancelled, and saves its charts", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#servers=3");
+  const { page, person } = await meet(visit, t, "#servers=3");
   const panel = await operate(person, "Performance benchmarker");
   await panel.getByRole("button", { name: "Writes", exact: true }).click();
   await panel.getByRole("progressbar").waitFor();
@@ -74,11 +68,10 @@ test("a measurement shows its progress, can be cancelled, and saves its charts",
     await panel.getByRole("button", { name }).first().click();
     assert.match(await readFile(await (await saved).path(), "utf8"), content);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("the page finds the event that caused an outage", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=16-half-broken-switch-plain&at=6000");
+  const { page, person } = await meet(visit, t, "#scenario=16-half-broken-switch-plain&at=6000");
   await person.enterLab();
   const rules = page.getByRole("region", { name: "Status", exact: true });
   await person.open("Status");
@@ -88,11 +81,10 @@ test("the page finds the event that caused an outage", async (t) => {
   assert.match(await found.innerText(), /The link between S1 and S3 is cut\. Before, 0.% of all tries ended badly, and afterwards 100.%\./);
   await found.getByRole("listitem").getByRole("button").first().click();
   await eventually("the page shows the moment of the cut", async () => (await person.now()) < 200);
-  assert.deepEqual(problems, []);
 });
 
 test("a measurement can be cancelled while its worker still loads", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#servers=3");
+  const { page, person } = await meet(visit, t, "#servers=3");
   const panel = await operate(person, "Performance benchmarker");
   // The first worker never gets its task.
   await page.evaluate(() => {
@@ -107,5 +99,4 @@ test("a measurement can be cancelled while its worker still loads", async (t) =>
   await ended;
   await panel.getByRole("button", { name: "Writes", exact: true }).click();
   await panel.getByRole("img", { name: "Throughput and latency" }).waitFor();
-  assert.deepEqual(problems, []);
 });

@@ -2,19 +2,14 @@
 // The path through the page: an attack, its lesson, its task, and the rules of a message.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, meet } from "./person.mjs";
 
-/** @type {Awaited<ReturnType<typeof startVisit>>} */
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 test("a lesson leads to a task on a running cluster, and from there to the next attack", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=2&beat=99");
+  const { page, person } = await meet(visit, t, "#lesson=2&beat=99");
   await person.button("Try it yourself").click();
   const task = page.getByRole("region", { name: "Task" });
   await task.getByText("elect a leader for a later term").waitFor();
@@ -34,7 +29,6 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
   assert.equal((await person.see("S1")).role, "crashed");
   await task.getByRole("button", { name: "Next: attack 3" }).click();
   await page.getByRole("heading", { name: "Is this the same log?" }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 /** The address of each place, and a text that it shows. */
@@ -48,7 +42,7 @@ const PLACES = {
 
 for (const [name, [suffix, words]] of Object.entries(PLACES)) {
   test(`${name} leads to each other place, and the lab then elects and commits`, async (t) => {
-    const { page, person, problems } = await meet(visit, t, suffix, { wishes: { first: suffix === "" } });
+    const { page, person } = await meet(visit, t, suffix, { wishes: { first: suffix === "" } });
     const text = page.getByText(words).first();
     await text.waitFor();
     // The lab continues from the moment on the screen.
@@ -69,12 +63,11 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
       await person.button("Back to the lesson").click();
       await text.waitFor();
     }
-    assert.deepEqual(problems, []);
   });
 }
 
 test("a slider plays a cluster of each size, and a click on a server makes the next move", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=1&step=15", { media: { reducedMotion: "reduce" } });
+  const { page, person } = await meet(visit, t, "#lesson=1&step=15", STILL);
   await page.getByRole("slider", { name: "Number of servers" }).focus();
   for (const [count, words] of /** @type {const} */ ([[2, "two"], [3, "three"], [4, "four"]])) {
     await page.keyboard.press("ArrowRight");
@@ -91,28 +84,25 @@ test("a slider plays a cluster of each size, and a click on a server makes the n
   await person.lesson.getByText("Click S5 to crash it.").waitFor();
   await person.server("S5").click();
   await person.lesson.getByText("S5 crashes and misses two writes").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a second line splits the network in three", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { person } = await meet(visit, t, "#seed=42&at=1000");
   await person.drawAround(["S1", "S2"]);
   await person.drawAround(["S3"]);
   // Only S1 and S2, and S4 and S5, still reach each other.
   assert.equal((await person.cuts()).length, 8);
-  assert.deepEqual(problems, []);
 });
 
 test("a presented lab has a button for a write", async (t) => {
-  const { person, problems } = await meet(visit, t, "?view=present#seed=42&at=1000", { untouched: true });
+  const { person } = await meet(visit, t, "?view=present#seed=42&at=1000", { untouched: true });
   await person.shortcut("]");
   await person.button("Write").click();
   await eventually("all servers have it", async () => (await person.holders("x=1")).length === 5);
-  assert.deepEqual(problems, []);
 });
 
 test("a message shows its fields, the rule that decides, and the way of its reply", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1000");
   await person.ask({ key: "x", value: "1" });
   await person.slider.focus();
   const card = page.getByRole("region", { name: "Figure 2" });
@@ -129,7 +119,6 @@ test("a message shows its fields, the rule that decides, and the way of its repl
   await card.getByRole("button", { name: "What does S1 do with the reply?" }).click();
   await card.getByText(/matchIndex of S\d goes from 1 to 2/).waitFor();
   await person.button("What does S1 do with the reply?").waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("the keyboard continues at the text when the buttons of an attack change", async (t) => {

@@ -28,13 +28,21 @@ export async function eventually(what, look) {
  * Opens the page for a test and closes it afterwards. By default, the run is paused at 1,000 ms, where S1 is the leader.
  * A run that opens paused stays paused after actions, as if the person had pressed Pause, unless `options.untouched` is set.
  *
+ * The test fails if the page has had an error, a warning or a failed request. A test that causes such problems on purpose sets
+ * `options.expectsProblems`, and examines `problems` itself.
+ *
  * @example
- * const { person, problems } = await meet(visit, t, "#seed=7&servers=3");
+ * const { person } = await meet(visit, t, "#seed=7&servers=3");
  * await person.playUntil("there is a leader", () => person.leader());
  */
 export async function meet(visit, t, suffix = "#seed=42&at=1000", options = {}) {
   const { page, problems } = await visit.open(suffix, options);
-  t.after(() => page.close());
+  t.after(async () => {
+    // Closing the page can end its requests with an error.
+    const found = [...problems];
+    await page.close();
+    if (!options.expectsProblems) assert.deepEqual(found, []);
+  });
   page.setDefaultTimeout(PATIENCE_MS);
   if (!options.untouched) await page.evaluate(holdStoppedRun);
   return { page, problems, person: new Person(page) };
@@ -46,6 +54,15 @@ function holdStoppedRun() {
   play?.click();
   play?.click();
 }
+
+/** The options of a visit without motion, in which each beat of a lesson shows its end at once. */
+export const STILL = { media: { reducedMotion: /** @type {const} */ ("reduce") } };
+
+/** Returns the page's address from `#` on. */
+export const hash = (page) => page.evaluate(() => location.hash);
+
+/** Changes the address from `#` on, without loading the page again. */
+export const go = (page, address) => page.evaluate((to) => (location.hash = to), address);
 
 export class Person {
   constructor(page) {
@@ -107,6 +124,18 @@ export class Person {
   async teach(name) {
     await this.goTo("Learn");
     await this.page.getByRole("region", { name: "For teachers" }).getByRole("button", { name }).click();
+  }
+
+  /** Opens a file with the menu "Share". `file` is a path, or a name with a text. */
+  async openFile(file, text) {
+    const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.pick("Share", "Open a file…")]);
+    await chooser.setFiles(text === undefined ? file : { name: file, mimeType: "application/json", buffer: Buffer.from(text) });
+  }
+
+  /** Waits until the page shows an alert with these words, which can be a pattern. Returns its text. */
+  reported(words) {
+    const matches = (text) => (words instanceof RegExp ? words.test(text) : text.includes(words));
+    return eventually(`the page reports ${words}`, async () => (await this.alert.allInnerTexts()).find(matches));
   }
 
   /** Presses a shortcut of the page. A focused field or button would take the key. */
@@ -212,10 +241,7 @@ export class Person {
   /** Plays until `look()` is true, then pauses. Returns the result of `look()`. */
   async playUntil(what, look) {
     await this.play();
-    const seen = await eventually(what, async () => {
-      const seen = await look();
-      return seen;
-    });
+    const seen = await eventually(what, look);
     await this.pause();
     return seen;
   }

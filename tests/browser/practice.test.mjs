@@ -2,15 +2,11 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ hasTouch: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ hasTouch: true });
 
 const read = (file) => readFileSync(new URL(file, import.meta.url), "utf8");
 
@@ -58,7 +54,7 @@ const hidden = (page) =>
   });
 
 test("a wrong answer plays out, leads to the whiteboard, and is remembered", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#practice=1.safe.1", { size: { width: 390, height: 844 } });
+  const { page, person } = await meet(visit, t, "#practice=1.safe.1", { size: { width: 390, height: 844 } });
   const copies = page.locator(".quiz .cell.t3");
 
   // Entry 3 of term 3 is on three of the five servers.
@@ -86,11 +82,10 @@ test("a wrong answer plays out, leads to the whiteboard, and is remembered", asy
   await person.button("All kinds").tap();
   await person.button("What is safe? 0 of 1 right, returns soon").tap();
   await eventually("a fresh question of this kind", () => /#practice=2\.safe\.\d+&only$/.test(page.url()));
-  assert.deepEqual(problems, []);
 });
 
 test("each kind has the native question, and fits five sizes before and after its answer", async (t) => {
-  const { page, problems } = await meet(visit, t, "#practice=1.safe.2");
+  const { page } = await meet(visit, t, "#practice=1.safe.2");
   const pinned = read("../../sim/tests/whiteboard/practice/version-2.txt").matchAll(/^(\w+) 1: (.*) => /gm);
 
   const kinds = [];
@@ -108,11 +103,11 @@ test("each kind has the native question, and fits five sizes before and after it
       }
     }
   }
-  assert.deepEqual([kinds.length, problems], [5, []]);
+  assert.equal(kinds.length, 5);
 });
 
 test("on a projector, Page Down reveals the answer and then goes on", async (t) => {
-  const { page, problems } = await meet(visit, t, "?view=present#practice=1.winners.1");
+  const { page } = await meet(visit, t, "?view=present#practice=1.winners.1");
   await page.locator(".quiz").waitFor();
   assert.equal(await page.locator(".quiz :is(.hit, .missed, em, .remark)").count(), 0);
 
@@ -123,5 +118,4 @@ test("on a projector, Page Down reveals the answer and then goes on", async (t) 
 
   await page.keyboard.press("PageDown");
   await eventually("another kind follows", () => /#practice=2\.(?!winners)/.test(page.url()));
-  assert.deepEqual(problems, []);
 });

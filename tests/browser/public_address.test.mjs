@@ -2,28 +2,22 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import jsQR from "jsqr";
 import UPNG from "upng-js";
 
 import { build } from "./builder.mjs";
-import { dist, serveDist, startVisit } from "./harness.mjs";
-import { Person, meet } from "./person.mjs";
+import { dist, serveDist, sharedVisit } from "./harness.mjs";
+import { Person, go, meet } from "./person.mjs";
 
 const SITE = "https://example.org/raft/";
 const ONLY_HERE = /works only on this computer.*docs\/hosting\.md/;
 const LECTURE = "#lecture=raft-in-50-minutes";
 
-let visit;
-before(async () => {
-  const permissions = ["clipboard-read", "clipboard-write"];
-  visit = await startVisit({ permissions, viewport: { width: 1280, height: 720 } });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], viewport: { width: 1280, height: 720 } });
 
 const clipboard = (page) => page.evaluate(() => navigator.clipboard.readText());
-const go = (page, link) => page.evaluate((hash) => (location.hash = hash), link);
 
 /** Adds the element that the build writes if the site has a public address. */
 function publish(page) {
@@ -39,7 +33,7 @@ async function scan(page) {
 }
 
 test("links lead to the public address, or say that they work only on this computer", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "?fbclid=1#seed=7&at=5");
+  const { page, person } = await meet(visit, t, "?fbclid=1#seed=7&at=5");
   await person.pick("Share", "Copy a link to this moment");
   await page.getByRole("main").getByText(ONLY_HERE).waitFor();
   assert.equal((await clipboard(page)).split("#")[0], visit.url);
@@ -65,7 +59,6 @@ test("links lead to the public address, or say that they work only on this compu
   await go(page, "#whiteboard");
   await person.button(/^Copy as an answer/).click();
   await page.getByText(`${SITE}#whiteboard`).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the links of Build follow the same rule", async (t) => {

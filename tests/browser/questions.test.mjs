@@ -1,22 +1,16 @@
 // The library of questions: in the page, and as plain pages. The Rust tests open every entry and check the ranking.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit, watchProblems } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit, startVisit, watchProblems } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 import { PHONE, Whiteboard } from "./whiteboard.mjs";
 
 const POST = "Can a network partition cause two leaders?\n\nHi, my old <b>leader</b> is cut off in the minority. Is that split brain?";
 
-let visit;
-let groups;
-let entries;
-before(async () => {
-  visit = await startVisit({ permissions: ["clipboard-read", "clipboard-write"], viewport: { width: 1280, height: 720 } });
-  groups = await (await fetch(`${visit.url}questions/index.json`)).json();
-  entries = groups.flatMap((group) => group.entries);
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], viewport: { width: 1280, height: 720 } });
+const groups = await (await fetch(`${visit.url}questions/index.json`)).json();
+const entries = groups.flatMap((group) => group.entries);
 
 const named = (id) => entries.find((entry) => entry.id === id);
 const library = (page) => page.getByRole("dialog", { name: "Library" });
@@ -24,7 +18,7 @@ const answer = (page) => page.getByRole("region", { name: "Question and answer" 
 const arrived = (page, link) => eventually(`the address is ${link}`, () => new URL(page.url()).hash === link);
 
 test("the library lists every question, and leads to the whiteboard and to the lessons", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#questions");
+  const { page, person } = await meet(visit, t, "#questions");
   await library(page).getByRole("option").first().waitFor();
   assert.equal(await library(page).getByRole("group").count(), groups.length);
   assert.deepEqual(
@@ -38,11 +32,10 @@ test("the library lists every question, and leads to the whiteboard and to the l
   await page.getByRole("tab", { name: "Lessons" }).click();
   await page.getByRole("option", { name: /Copying the log/ }).click();
   await page.waitForURL(/#lesson=03/);
-  assert.deepEqual(problems, []);
 });
 
 test("a search in the tab of the lessons also finds questions and terms, and opens them", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#questions");
+  const { page, person } = await meet(visit, t, "#questions");
   const results = (name) => library(page).getByRole("group", { name, exact: true }).getByRole("option");
   await page.getByRole("tab", { name: "Lessons" }).click();
 
@@ -53,13 +46,12 @@ test("a search in the tab of the lessons also finds questions and terms, and ope
   await person.choice("Search").fill("nextIndex");
   await results("Glossary").first().click();
   await page.waitForURL(/#lesson=03/);
-  assert.deepEqual(problems, []);
 });
 
 test("an entry opens by keyboard, and its answer stays through its runs, a reload and Back", async (t) => {
   const entry = entries.find(({ runs }) => runs[0].board && runs[1]?.scenario && runs[1].step > 1);
   const link = `#question=${entry.id}`;
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const answered = () => answer(page).getByText(`${entry.answer} (${entry.section})`).waitFor();
 
   await person.shortcut("o");
@@ -84,11 +76,10 @@ test("an entry opens by keyboard, and its answer stays through its runs, a reloa
   await page.getByText("Answer copied.").waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   assert.ok(copied.startsWith(entry.answer) && copied.endsWith(`${visit.url}questions/${entry.id}.html`), copied);
-  assert.deepEqual(problems, []);
 });
 
 test("the picture of a whiteboard and of a scenario shows the variables that the answer names", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#question=timer");
+  const { page, person } = await meet(visit, t, "#question=timer");
   const shows = (text) => page.getByRole("definition").filter({ hasText: text }).waitFor();
 
   await shows("S2: running S3: restarted");
@@ -97,21 +88,19 @@ test("the picture of a whiteboard and of a scenario shows the variables that the
 
   await page.goto(`${visit.url}#question=split-vote`);
   await shows("S1: S1 S2: S2 S3: S1 S4: S2");
-  assert.deepEqual(problems, []);
 });
 
 test("on a phone, a long answer opens at its beginning", async (t) => {
-  const { page, problems } = await meet(visit, t, "#question=lease", { size: PHONE });
+  const { page } = await meet(visit, t, "#question=lease", { size: PHONE });
   await answer(page).waitFor();
   await eventually("the page has placed the focus", () => page.evaluate(() => document.activeElement !== document.body));
 
   const { y } = await answer(page).boundingBox();
   assert.ok(y >= 0, `the answer begins at ${y} px`);
-  assert.deepEqual(problems, []);
 });
 
 test("a post gets the same five suggestions in the lab, in the search and on the whiteboard", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const board = new Whiteboard(page);
   const { question } = named("partition");
   const suggested = async (role) => {
@@ -140,7 +129,6 @@ test("a post gets the same five suggestions in the lab, in the search and on the
   await arrived(page, "#question=partition");
   await page.goBack();
   await eventually("Back restores the post", async () => (await board.logs.inputValue()) === POST);
-  assert.deepEqual(problems, []);
 });
 
 test("without JavaScript, links lead from the first page to every answer", async (t) => {

@@ -2,17 +2,12 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  // The service worker would answer from its cache.
-  visit = await startVisit({ serviceWorkers: "block" });
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 const read = (file) => readFileSync(new URL(`../../${file}`, import.meta.url));
 const file = (name, buffer) => ({ name, mimeType: "text/plain", buffer });
@@ -33,7 +28,7 @@ for (const { kind, address, field, files, bar, answer, module } of KINDS) {
     const note = (request) => MODULE.test(request.url()) && modules.push(request.url().split("/").at(-1));
     visit.context.on("request", note);
     t.after(() => visit.context.off("request", note));
-    const { page, problems } = await meet(visit, t, address);
+    const { page } = await meet(visit, t, address);
     await page.evaluate(() => {
       const Real = Worker;
       globalThis.parts = [];
@@ -53,7 +48,6 @@ for (const { kind, address, field, files, bar, answer, module } of KINDS) {
     assert.deepEqual([parts.length, parts.at(-1)], [files.length, 1]);
     assert.deepEqual(modules, [`raftarium-${module}-js_bg.wasm`]);
     await eventually("the worker has ended", () => page.workers().length === 0);
-    assert.deepEqual(problems.filter((problem) => !problem.includes("blocked by Playwright")), []);
   });
 
   test(`the reading of ${kind} can be cancelled, and started again`, async (t) => {
@@ -75,7 +69,7 @@ for (const { kind, address, field, files, bar, answer, module } of KINDS) {
 
   for (const missing of [/reader\.js$/, MODULE]) {
     test(`without ${missing}, the page says why it can't read ${kind}`, async (t) => {
-      const { page } = await meet(visit, t, address);
+      const { page } = await meet(visit, t, address, { expectsProblems: true });
       await page.route(missing, (route) => route.abort());
       await page.getByLabel(field).setInputFiles(files);
       await page.getByText(/^The reader for these files could not be loaded/).first().waitFor();

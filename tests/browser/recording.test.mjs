@@ -2,37 +2,29 @@
 // Recordings of real servers open in the lab.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { meet } from "./person.mjs";
 
-/** @type {Awaited<ReturnType<typeof startVisit>>} */
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 const sample = fileURLToPath(new URL("../../flight/tests/sample.flight", import.meta.url));
 
 test("a recording opens like a run, and nobody can change it", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), person.pick("Share", "Open a file…")]);
-  await chooser.setFiles(sample);
+  const { page, person } = await meet(visit, t);
+  await person.openFile(sample);
   await page.getByText(/^Opened a recording of S3 /).waitFor();
   await person.logGrid.getByRole("button", { name: /^S3 index 32, 27 bytes, term 2, committed/ }).waitFor();
   assert.equal(await person.button("Write").count(), 0);
   await person.shortcut("1", "c");
   await person.alert.getByText(/^This is a recording of a real cluster\./).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the run of another Raft opens before its broken step, and leads to a similar mistake", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), person.pick("Share", "Open a file…")]);
+  const { page, person } = await meet(visit, t);
   const file = new URL("../../observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl", import.meta.url);
-  await chooser.setFiles(fileURLToPath(file));
+  await person.openFile(fileURLToPath(file));
   await page.getByText("Line 7: One Vote Per Term is broken.").waitFor();
   await page.getByText("S1 → S2 AppendEntries {Term: 2,").waitFor();
   const entry = person.logGrid.getByRole("button", { name: /^S2 index 3, 103, term 2/ });
@@ -48,12 +40,10 @@ test("the run of another Raft opens before its broken step, and leads to a simil
   const link = page.getByRole("link", { name: "Play a similar mistake" });
   const [gallery] = await Promise.all([page.context().waitForEvent("page"), link.click()]);
   await gallery.getByText(/forgets its vote/).first().waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the story of a mistake ends with its public reports", async (t) => {
-  const { person, problems } = await meet(visit, t, "#mistake=34&beat=50");
+  const { person } = await meet(visit, t, "#mistake=34&beat=50");
   await person.button("Follow the rule").click();
   await person.lesson.getByRole("link", { name: /#\d+$/ }).first().waitFor();
-  assert.deepEqual(problems, []);
 });

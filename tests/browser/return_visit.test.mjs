@@ -7,11 +7,11 @@ import path from "node:path";
 import { test } from "node:test";
 import { plain } from "./fit_walk.mjs";
 import { dist, startVisit } from "./harness.mjs";
+import { text as sample } from "./released_samples.mjs";
 import { detachFromServiceWorkers, takenOver } from "./service_worker.mjs";
 
 const read = (file) => readFile(new URL(file, import.meta.url), "utf8");
-const sample = async (name) => (await read(`../released/${name}`)).trim();
-const { link: packedRun } = JSON.parse(await sample("d300d15e/links.json")).find(({ link }) => link.includes("#run="));
+const { link: packedRun } = JSON.parse(sample("d300d15e/links.json")).find(({ link }) => link.includes("#run="));
 
 const text = (words) => (page) => page.getByText(words).first();
 const lesson = (page) => page.getByRole("region", { name: /^(Lesson|Attack)$/ });
@@ -28,11 +28,11 @@ const ADDRESSES = [
   ["#seed=42", (page) => page.getByRole("slider", { name: "Moment" })],
   ["?view=embed#seed=7&servers=3&at=900", server],
   [packedRun.slice(packedRun.indexOf("#")), (page) => page.getByRole("slider", { name: "Moment" })],
-  [await sample("exercise-link.txt"), text("Kann der Client noch schreiben?")],
-  [await sample("result-link.txt"), (page) => page.getByRole("row", { name: /A lost vote/ })],
+  [sample("exercise-link.txt"), text("Kann der Client noch schreiben?")],
+  [sample("result-link.txt"), (page) => page.getByRole("row", { name: /A lost vote/ })],
   ["#your-cluster", (page) => page.getByRole("button", { name: "Show an example" })],
   ["build/", text("Call an election")],
-  [`build/${await sample("build-link.txt")}`, (page) => page.getByRole("textbox", { name: "Program" }).getByText("onTimeout").first()],
+  [`build/${sample("build-link.txt")}`, (page) => page.getByRole("textbox", { name: "Program" }).getByText("onTimeout").first()],
 ];
 
 /** Starts a browser, and a host for a folder that the test can change. */
@@ -138,8 +138,8 @@ async function publishRelease(folder, commit) {
 
 test("people with the service worker of 0.1.2 get this page, with their progress and their code", async (t) => {
   const { folder, visit, open } = await start(t);
-  const { code, progress } = JSON.parse(await sample("build.json"));
-  const saved = { ...JSON.parse(await sample("202da6da/page.json")), "raftarium-build-code": code, "raftarium-build": progress };
+  const { code, progress } = JSON.parse(sample("build.json"));
+  const saved = { ...JSON.parse(sample("202da6da/page.json")), "raftarium-build-code": code, "raftarium-build": progress };
   await publishRelease(folder, "202da6da");
   await open("", text("Released"), async (page) => {
     await page.evaluate((saved) => Object.assign(localStorage, saved), saved);

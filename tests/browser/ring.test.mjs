@@ -1,26 +1,22 @@
 // The ring, also with many servers and long logs: everything can be seen, clicked and reached with the keyboard.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { crossings } from "./looks.mjs";
 import { box, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
 const MOST = 51;
 
-let visit;
-before(async () => {
-  visit = await startVisit({ viewport: { width: 1440, height: 900 } });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ viewport: { width: 1440, height: 900 } });
 
 /** Returns the words of the ring's parts with this class, with one text for each part. */
 const wordsOf = (person, part) =>
   person.ring.locator(part).evaluateAll((all) => all.map((one) => [...one.querySelectorAll("text")].map((text) => text.textContent).join(", ")));
 
 test("discs, clients and the sides of a partition say what they are", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42&at=183");
+  const { person } = await meet(visit, t, "#seed=42&at=183");
   assert.deepEqual((await wordsOf(person, ".words")).slice(0, 2), ["S1, candidate, term 1", "S2, term 1"]);
   assert.equal(await person.ring.locator(".wire:not(.asking)").count(), 1, "the link to the voter");
 
@@ -38,11 +34,10 @@ test("discs, clients and the sides of a partition say what they are", async (t) 
   await person.say("encrypt all messages");
   await person.page.getByText("All links: encrypted").waitFor();
   assert.equal(await person.ring.locator(".lock").count(), 5);
-  assert.deepEqual(problems, []);
 });
 
 test("the tour's picture hides the numbers of terms but not their colours, and has buttons only where a click acts", async (t) => {
-  const { page, problems } = await meet(visit, t, "#tour&screen=bad-moment&lang=zh-Hans");
+  const { page } = await meet(visit, t, "#tour&screen=bad-moment&lang=zh-Hans");
   await page.locator(".log .cell[data-term]").first().waitFor();
   assert.equal(await page.locator('.server[role="button"]').getAttribute("id"), "server-1");
 
@@ -61,7 +56,6 @@ test("the tour's picture hides the numbers of terms but not their colours, and h
   await first.page.keyboard.press("Enter");
   await first.page.locator('.tour[data-screen="elected"]').waitFor();
   assert.equal(await first.page.locator('.server[role="button"]').count(), 0);
-  assert.deepEqual([...problems, ...first.problems], []);
 });
 
 test("an unused link appears under the pointer and with the focus", async (t) => {
@@ -105,7 +99,7 @@ for (const servers of [5, MOST]) {
 }
 
 test("fifty-one servers elect a leader, and each can be reached and cut off", async (t) => {
-  const { page, person, problems } = await meet(visit, t, `#seed=42&servers=${MOST}&at=1000`);
+  const { page, person } = await meet(visit, t, `#seed=42&servers=${MOST}&at=1000`);
   assert.ok(await person.leader());
   assert.equal((await person.servers()).length, MOST);
   for (const id of ["S1", "S26", "S51"]) await person.select(id);
@@ -124,11 +118,10 @@ test("fifty-one servers elect a leader, and each can be reached and cut off", as
   assert.deepEqual(await person.cuts(), ["S2–S30"]);
   await person.heal.click();
   assert.deepEqual(await person.cuts(), []);
-  assert.deepEqual(problems, []);
 });
 
 test("only the visible part of a long log is drawn, but the keys reach all of it", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&servers=3&at=1000");
+  const { page, person } = await meet(visit, t, "#seed=42&servers=3&at=1000");
   const indexes = async () => (await person.entries()).map(({ index }) => index);
   const client = person.ring.locator(".client rect").first();
   const newest = 42;
@@ -152,11 +145,10 @@ test("only the visible part of a long log is drawn, but the keys reach all of it
   assert.ok(!(await indexes()).includes(newest), "the distant entry is not drawn");
   await person.button(`Go to entry ${newest}`).click();
   await eventually("the newest entry is visible", async () => (await indexes()).includes(newest));
-  assert.deepEqual(problems, []);
 });
 
 test("a large picture follows the size of its window, and all its layers stay together", async (t) => {
-  const { page, problems } = await meet(visit, t, `#seed=42&servers=${MOST}&at=600`);
+  const { page } = await meet(visit, t, `#seed=42&servers=${MOST}&at=600`);
   const heights = () =>
     page.locator(".stage, .stage > svg, .stage > canvas").evaluateAll((all) => all.map((one) => Math.floor(one.getBoundingClientRect().height)));
   await page.locator(".stage > canvas").waitFor();
@@ -166,15 +158,14 @@ test("a large picture follows the size of its window, and all its layers stay to
     const [stage, ...inside] = await heights();
     return stage < first && inside.every((height) => height === stage) && inside.length;
   });
-  assert.deepEqual([layers, problems], [2, []]);
+  assert.equal(layers, 2);
 });
 
 test("the links of a large cluster follow the selection while it plays", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42&servers=51&at=600");
+  const { person } = await meet(visit, t, "#seed=42&servers=51&at=600");
   await person.play("1/100×");
   await person.select("S3");
   await person.select("S2");
   await person.link("S2", "S4").waitFor({ state: "attached" });
   assert.equal(await person.link("S3", "S4").count(), 0);
-  assert.deepEqual(problems, []);
 });

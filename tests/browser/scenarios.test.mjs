@@ -2,26 +2,18 @@
 // tests run every scenario and every mistake.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, go, hash, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
-const hash = (page) => page.evaluate(() => location.hash);
 const title = (page, name) => page.getByRole("banner").getByText(name, { exact: true });
 const broken = (page) => page.locator(".sentence").getByText(/ is broken: /);
 
-/** Without motion, each beat shows its end at once. */
-const STILL = { media: { reducedMotion: "reduce" } };
-
 test("a scenario is told in beats", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=08-figure-8", STILL);
+  const { page, person } = await meet(visit, t, "#scenario=08-figure-8", STILL);
   await title(page, "8. A majority is not enough (Figure 8)").waitFor();
   assert.equal(await hash(page), "#scenario=08-figure-8");
   const checks = await (await person.open("Checks")).innerText();
@@ -35,11 +27,10 @@ test("a scenario is told in beats", async (t) => {
 
   await person.readTo("x=2 is lost: S5 has overwritten it");
   assert.deepEqual(await person.holders("x=2"), []);
-  assert.deepEqual(problems, []);
 });
 
 test("a story ends with its outcome and names the next one, and Back returns to it", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=8&beat=14", STILL);
+  const { page, person } = await meet(visit, t, "#scenario=8&beat=14", STILL);
   const last = "#scenario=08-figure-8&beat=15";
   await person.readTo("This story ends here.");
   await eventually("the address names the last beat", async () => (await hash(page)) === last);
@@ -56,11 +47,10 @@ test("a story ends with its outcome and names the next one, and Back returns to 
   await page.keyboard.press("PageUp");
   await title(page, "8. A majority is not enough (Figure 8)").waitFor();
   await person.lesson.getByText("x=2 is lost").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("the next story has its address as soon as it is drawn, also on a slow device", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=8&beat=15", STILL);
+  const { page, person } = await meet(visit, t, "#scenario=8&beat=15", STILL);
   await person.readTo("This story ends here.");
   await page.evaluate(() => {
     // Each piece of work takes so long that the page pauses after it.
@@ -74,11 +64,10 @@ test("the next story has its address as soon as it is drawn, also on a slow devi
   });
   await person.button("Next: If a majority were enough (Figure 8)").click();
   assert.doesNotMatch(await eventually("the story is drawn", () => page.evaluate(() => globalThis.firstAddress)), /08-figure-8&/);
-  assert.deepEqual(problems, []);
 });
 
 test("Forward works after a late write of the address has met Back", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=8&beat=15", STILL);
+  const { page, person } = await meet(visit, t, "#scenario=8&beat=15", STILL);
   await person.readTo("This story ends here.");
   await person.button("Next: If a majority were enough (Figure 8)").click();
   const next = title(page, "8. If a majority were enough (Figure 8)");
@@ -92,11 +81,10 @@ test("Forward works after a late write of the address has met Back", async (t) =
   await title(page, "8. A majority is not enough (Figure 8)").waitFor();
   await page.goForward();
   await next.waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a link can contain only the number of a scenario, and the lab leads back to it", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=7&at=500");
+  const { page, person } = await meet(visit, t, "#scenario=7&at=500");
   await title(page, "7. Repairing logs faster (Figure 7)").waitFor();
   await eventually("the link has the full name", async () => (await hash(page)) === "#scenario=07-fast-backup&beat=3");
   await person.enterLab();
@@ -111,35 +99,28 @@ test("a link can contain only the number of a scenario, and the lab leads back t
     ["#scenario=99", /There is no scenario “99”/],
     ["#scenario=../README", /“\.\.\/README” is not a valid scenario\. Use its number/],
   ]) {
-    await page.evaluate((to) => (location.hash = to), link);
-    await eventually(`the page shows ${says}`, async () => says.test((await person.alert.allInnerTexts()).join()));
+    await go(page, link);
+    await person.reported(says);
     await title(page, "7. Repairing logs faster (Figure 7)").waitFor();
     assert.equal(await hash(page), link);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a scenario can be opened from a file, and an error names its line", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const text = await (await fetch(`${visit.url}scenarios/05-partition.json`)).text();
-  const give = async (name, content) => {
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), person.pick("Share", "Open a file…")]);
-    await chooser.setFiles({ name, mimeType: "application/json", buffer: Buffer.from(content) });
-  };
-  await give("mine.json", text.replace('"title"', '"titel"'));
-  const says = /mine\.json: The file is invalid: line 4, column 9: unknown field `titel`/;
-  await eventually("the line number is reported", async () => says.test(await person.alert.innerText()));
+  await person.openFile("mine.json", text.replace('"title"', '"titel"'));
+  await person.reported(/mine\.json: The file is invalid: line 4, column 9: unknown field `titel`/);
   assert.equal(await person.lesson.count(), 0);
-  await give("mine.json", text.replace("Network partition", "Mine"));
+  await person.openFile("mine.json", text.replace("Network partition", "Mine"));
   await title(page, "5. Mine").waitFor();
   await eventually("the address contains the file", async () => (await hash(page)).startsWith("#own=1."));
   await page.reload();
   await title(page, "5. Mine").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a mistake breaks a rule, and correct servers do not", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#mistake=skip-up-to-date-check", STILL);
+  const { page, person } = await meet(visit, t, "#mistake=skip-up-to-date-check", STILL);
   await person.readTo("Leader Completeness is broken. ");
   await person.button("Follow the rule").click();
   await person.readTo("Without the mistake, no rule is broken");
@@ -152,11 +133,10 @@ test("a mistake breaks a rule, and correct servers do not", async (t) => {
   assert.match(await broken(page).innerText(), /^Leader Completeness is broken: /);
   await person.shortcut("Home");
   await eventually("no rule is broken at the start", async () => (await broken(page).count()) === 0);
-  assert.deepEqual(problems, []);
 });
 
 test("the first answer that is not linearizable is marked, and the list of rules leads to it", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#mistake=14-read-before-term-committed", STILL);
+  const { page, person } = await meet(visit, t, "#mistake=14-read-before-term-committed", STILL);
   await person.readTo("Linearizability is broken. ");
   await person.enterLab();
   const marked = async () => (await person.requests()).filter(({ outcome: words }) => words.includes("the first answer that is not linearizable")).length;
@@ -169,14 +149,10 @@ test("the first answer that is not linearizable is marked, and the list of rules
   const rule = page.getByRole("group", { name: "Status" }).getByRole("listitem").filter({ hasText: "Linearizability is broken at" });
   await rule.getByRole("button").click();
   assert.equal(await person.now(), at);
-  assert.deepEqual(problems, []);
 });
 
 test("Back works while the next story still loads", async (t) => {
-  // The service worker would answer from its cache.
-  const first = await startVisit({ serviceWorkers: "block" });
-  t.after(() => first.close());
-  const { page, problems } = await meet(first, t, "#scenario=1", STILL);
+  const { page } = await meet(visit, t, "#scenario=1", STILL);
   await eventually("the address names the story", async () => (await hash(page)).startsWith("#scenario=01-first-election"));
   let held;
   await page.route(/02-leader-crash/, (route) => (held = route));
@@ -189,5 +165,4 @@ test("Back works while the next story still loads", async (t) => {
   await late;
   await painted(page);
   assert.match(await hash(page), /^#scenario=01-first-election/);
-  assert.deepEqual(problems.filter((problem) => !problem.includes("blocked by Playwright")), []);
 });

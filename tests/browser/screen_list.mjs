@@ -3,16 +3,14 @@
 
 import { readFileSync } from "node:fs";
 import { ATTACKS } from "./attack_screens.mjs";
-import { library, manyTerms, outcome, partition, refused, work } from "./moments.mjs";
+import { library, manyTerms, outcome, partition, work } from "./moments.mjs";
+import { STILL } from "./person.mjs";
 import { Whiteboard } from "./whiteboard.mjs";
 
 /** S1 leads at this moment. */
 const RUN = "#seed=42&at=1000";
 /** Two clusters that differ in two settings. */
 const TWO = `${RUN}&with=pre_vote:true,check_quorum:true`;
-
-/** Without motion, each beat of a lesson shows its end at once. */
-const STILL = { media: { reducedMotion: "reduce" } };
 
 /** Opens a form by typing. */
 const form = (words) => [RUN, (person) => person.say(words)];
@@ -99,7 +97,7 @@ export const SCREENS = {
     await person.open("New run");
     await person.field("Seed").fill("-1");
     await person.field("Seed").press("Enter");
-    await refused(person, "-1");
+    await person.reported("-1");
   }],
   share: [RUN, (person) => person.open("Share")],
   settings: [RUN, (person) => person.open("Help and settings")],
@@ -118,7 +116,7 @@ export const SCREENS = {
     await person.say("change the disk settings of S2");
     await person.inspector.getByRole("textbox", { name: "Longest write" }).fill("soon");
     await person.page.keyboard.press("Enter");
-    await refused(person, "is not a number");
+    await person.reported("is not a number");
   }],
   "form-settings": form("checkquorum"),
   "form-compare": form("compare with"),

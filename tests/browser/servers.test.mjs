@@ -1,20 +1,16 @@
 // Servers and their logs: inspected, crashed, restarted and asked, with the mouse and with the keyboard alone.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ viewport: { width: 1440, height: 900 } });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ viewport: { width: 1440, height: 900 } });
 
 const step = (person) => person.button("One event forward").click();
 
 test("a selected leader shows its followers, in the inspector and in the logs", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const heads = () => person.logGrid.getByRole("rowheader").allTextContents();
   await person.select("S2");
   assert.equal((await person.see("S2")).selected, true);
@@ -28,11 +24,10 @@ test("a selected leader shows its followers, in the inspector and in the logs", 
   for (const head of await heads()) assert.equal(head.includes("match 1, next 2"), !head.startsWith("S1"), head);
   await person.button("Close inspector").click();
   await person.inspector.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("a crashed server loses messages, and restarts with the data on its disk", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.select("S2");
   await person.button("Crash").click();
   assert.equal((await person.see("S2")).role, "crashed");
@@ -50,11 +45,10 @@ test("a crashed server loses messages, and restarts with the data on its disk", 
   assert.equal((await person.see("S2")).role, "follower");
   assert.equal((await person.facts())["Times started"], "2");
   await person.playUntil("the server catches up", async () => (await person.committedOn("x=1")).length === 5);
-  assert.deepEqual(problems, []);
 });
 
 test("a request goes to the leader, or to the chosen server", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const shown = () => person.choice("Server").evaluate((select) => select.selectedOptions[0].label);
   await person.showRequests();
   assert.equal(await shown(), "to S1, the leader");
@@ -64,11 +58,10 @@ test("a request goes to the leader, or to the chosen server", async (t) => {
   await person.playUntil("all servers have committed x=2", async () => (await person.committedOn("x=2")).length === 5);
   assert.equal((await person.request("put x=1")).outcome, "refused: S1 is the leader");
   assert.deepEqual(await person.holders("x=1"), []);
-  assert.deepEqual(problems, []);
 });
 
 test("clients write, increase, change, delete and read, with and without a session", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const outcome = async (asked) => {
     await person.playUntil(asked, async () => !((await person.request(asked))?.outcome ?? "waiting").startsWith("waiting"));
     return (await person.request(asked)).outcome;
@@ -93,11 +86,10 @@ test("clients write, increase, change, delete and read, with and without a sessi
   await person.ask({ op: "Read a local copy", key: "x" });
   assert.match(await outcome("read x unchecked"), /^no value, read at/);
   assert.ok((await person.told()).includes("From now on, C1 retries in a session if it gets no answer."));
-  assert.deepEqual(problems, []);
 });
 
 test("servers and clients work with the keyboard alone", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   const { keyboard } = page;
   const focused = () => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? "");
   await page.getByRole("link", { name: "Skip to the cluster" }).press("Enter");
@@ -128,11 +120,10 @@ test("servers and clients work with the keyboard alone", async (t) => {
   assert.equal((await person.see("S4")).selected, true);
   await keyboard.press("Escape");
   assert.equal((await person.servers()).some(({ selected }) => selected), false);
-  assert.deepEqual(problems, []);
 });
 
 test("a shortcut acts on the latest selection, even on a busy page", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.shortcut("2");
   // Send both keys before the page can draw once.
   await page.evaluate(() => {
@@ -140,11 +131,10 @@ test("a shortcut acts on the latest selection, even on a busy page", async (t) =
   });
   await eventually("a server has crashed", async () => (await person.servers()).some(({ role }) => role === "crashed"));
   assert.equal((await person.see("S3")).role, "crashed");
-  assert.deepEqual(problems, []);
 });
 
 test("the name and the facts of a server show pauses, faults, mistakes and its membership", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.choose(person.server("S2"), "Pause");
   assert.match((await person.see("S2")).more, /, paused/);
   await person.select("S2");
@@ -172,11 +162,10 @@ test("the name and the facts of a server show pauses, faults, mistakes and its m
   await person.playUntil("S5 is a learner", async () => /, learner$/.test((await person.see("S5")).more));
   await person.select("S5");
   assert.equal((await person.facts()).Membership, "learner");
-  assert.deepEqual(problems, []);
 });
 
 test("an entry is saved, committed, applied and replaced by a snapshot", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.select("S1");
   await person.ask({ key: "x", value: "1" });
   const [seen, disks] = [[], new Set()];
@@ -198,14 +187,12 @@ test("an entry is saved, committed, applied and replaced by a snapshot", async (
   );
   await person.select("S1");
   assert.equal((await person.facts()).Snapshot, "up to 2 (term 1)");
-  assert.deepEqual(problems, []);
 });
 
 test("the list of rules shows their statements", async (t) => {
-  const { page, problems } = await meet(visit, t);
+  const { page } = await meet(visit, t);
   await page.getByRole("button", { name: /^All \d+ safety rules hold/ }).click();
   const texts = await page.getByRole("group", { name: "Status" }).getByRole("listitem").allInnerTexts();
   assert.equal(texts.length, 20);
   for (const text of texts) assert.match(text, /^✓\s*[A-Z].*\. [A-Z].*\. .*\.$/s);
-  assert.deepEqual(problems, []);
 });

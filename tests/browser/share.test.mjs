@@ -2,22 +2,15 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, go, hash, meet } from "./person.mjs";
 import { assertSame } from "./picture.mjs";
 
 /** The options of a returning visitor. */
 const AGAIN = { wishes: { again: true } };
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-  await visit.context.grantPermissions(["clipboard-read", "clipboard-write"]);
-});
-after(() => visit?.close());
-
-const hash = (page) => page.evaluate(() => location.hash);
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"] });
 
 /** Creates a run in which S2 crashes at 500 ms, and shows it at 700 ms. */
 async function crashed(t) {
@@ -36,17 +29,8 @@ async function save({ page, person }, name) {
   return { name: download.suggestedFilename(), bytes: await readFile(await download.path()) };
 }
 
-/** Opens a file with the page's button. */
-async function give({ page, person }, name, content) {
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), person.pick("Share", "Open a file…")]);
-  await chooser.setFiles({ name, mimeType: "application/json", buffer: Buffer.from(content) });
-}
-
-/** Waits until the page shows an error message. */
-const reported = ({ person }, says) => eventually(`the page shows ${says}`, async () => says.test(await person.alert.innerText()));
-
 test("a copied link opens the same run at the same time", async (t) => {
-  const { page, person, problems } = await crashed(t);
+  const { page, person } = await crashed(t);
   const heard = await person.listen();
   await person.pick("Share", "Copy a link to this moment");
   await eventually("the page confirms the copy", () => heard(/Link copied\./));
@@ -60,15 +44,14 @@ test("a copied link opens the same run at the same time", async (t) => {
 
   // An incomplete link is reported, and the run continues.
   const address = (await hash(page)).replace(/..&at=/, "&at=");
-  await page.evaluate((text) => (location.hash = text), address);
-  await reported({ person }, /the link is incomplete or changed/);
+  await go(page, address);
+  await person.reported(/the link is incomplete or changed/);
   assert.equal(await hash(page), address);
   assert.equal(await person.now(), 700);
-  assert.deepEqual([...problems, ...other.problems], []);
 });
 
 test("a run can be saved to a file with two keys and opened again, and invalid files are reported", async (t) => {
-  const { page, person, problems } = await crashed(t);
+  const { page, person } = await crashed(t);
   await person.shortcut("s");
   await page.getByRole("dialog", { name: "Save as" }).waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), page.keyboard.press("Enter")]);
@@ -85,23 +68,22 @@ test("a run can be saved to a file with two keys and opened again, and invalid f
     ['{"world":{"servers":52},"commands":[]}', /^no-run\.json: The run cannot be shown: servers is 52, but must be between 1 and 51\.$/],
     ['{"world":{},"commands":[{"at":1,"command":{"crash":"S9"}}]}', /command 0: .*S9.*S1 to S5/],
   ]) {
-    await give(other, "no-run.json", bad);
-    await reported(other, reason);
+    await other.person.openFile("no-run.json", bad);
+    await other.person.reported(reason);
     assertSame(await other.person.words(), before_);
   }
   assert.equal(await hash(other.page), "#seed=7&servers=3&at=100");
-  await give(other, "run.json", text);
+  await other.person.openFile("run.json", text);
   await eventually("the run is shown", async () => (await other.person.servers()).length === 5);
   assert.equal(await other.person.now(), 700);
   await other.person.shortcut("2");
   assertSame(await other.person.words(), await person.words());
   await eventually("the address follows", async () => (await hash(other.page)) === (await hash(page)));
-  assert.deepEqual([...problems, ...other.problems], []);
 });
 
 test("a trace contains all records and opens as its run, but a later format is refused", async (t) => {
   const met = await meet(visit, t, "#scenario=07-fast-backup&at=600");
-  const { page, person, problems } = met;
+  const { page, person } = met;
   await person.enterLab();
   const { name, bytes } = await save(met, /^Trace/);
   assert.equal(name, "raftarium-42-trace.json");
@@ -111,18 +93,17 @@ test("a trace contains all records and opens as its run, but a later format is r
   assert.deepEqual([trace.version, trace.until, trace.run.world.servers], [1, 600.007, 7]);
   assert.ok(trace.records.length > 100 && trace.records.every(({ id, cause }, place) => id === place && (cause === null || cause < id)));
 
-  await give(met, "trace.json", text.replace('"version":1', '"version":2'));
-  await reported(met, /trace\.json: .*version `2`/);
-  await give(met, "trace.json", text);
+  await person.openFile("trace.json", text.replace('"version":1', '"version":2'));
+  await person.reported(/trace\.json: .*version `2`/);
+  await person.openFile("trace.json", text);
   await eventually("the address contains the run", async () => (await hash(page)).startsWith("#run=1."));
   assert.equal(await page.locator("main").getAttribute("data-now"), "600007");
   assert.equal((await person.servers()).length, 7);
-  assert.deepEqual(problems, []);
 });
 
 test("a run saved as a scenario leads to the same state on another page", async (t) => {
   const met = await meet(visit, t, "#seed=42&servers=3&at=900");
-  const { person, problems } = met;
+  const { person } = met;
   await person.ask({ key: "x", value: "1" });
   await person.reach(1_200);
   // Two actions at once. The second takes effect a moment after the first.
@@ -142,8 +123,8 @@ test("a run saved as a scenario leads to the same state on another page", async 
   ]);
   assert.ok(end.some((condition) => condition.not?.up === "S2"));
 
-  const other = await meet(visit, t, "#seed=7&at=100", { media: { reducedMotion: "reduce" } });
-  await give(other, name, text);
+  const other = await meet(visit, t, "#seed=7&at=100", STILL);
+  await other.person.openFile(name, text);
   await other.page.getByRole("banner").getByText(title, { exact: true }).waitFor();
   const checks = async () => (await other.person.open("Checks")).innerText();
   assert.match(await checks(), /^Everything happened as described\./);
@@ -154,19 +135,18 @@ test("a run saved as a scenario leads to the same state on another page", async 
   assertSame(await other.person.words(), words);
 
   // A condition that was changed in the file and no longer holds is reported.
-  await give(other, "changed.json", text.replace('"is": "1" }', '"is": "2" }'));
+  await other.person.openFile("changed.json", text.replace('"is": "1" }', '"is": "2" }'));
   await eventually("the failed condition is reported", async () => /^The scenario failed at the end: .* x = 2/.test(await checks()));
   await other.page.keyboard.press("Escape");
   await other.person.enterLab();
-  await give(other, "wrong.json", text.replace('"crash"', '"crush"'));
+  await other.person.openFile("wrong.json", text.replace('"crash"', '"crush"'));
   const line = text.split("\n").findIndex((one) => one.includes('"crash"')) + 1;
-  await reported(other, new RegExp(`wrong\\.json: The file is invalid: line ${line}, column \\d+: unknown variant `));
-  assert.deepEqual([...problems, ...other.problems], []);
+  await other.person.reported(new RegExp(`wrong\\.json: The file is invalid: line ${line}, column \\d+: unknown variant `));
 });
 
 test("Share opens the view for projectors, and copies a frame for slides", async (t) => {
   for (const [link, words] of [["#scenario=5&beat=6", "S3 commits b"], ["#seed=42&at=1000", "learns that entry 1 is committed"]]) {
-    const { page, person, problems } = await meet(visit, t, link, { media: { reducedMotion: "reduce" } });
+    const { page, person } = await meet(visit, t, link, STILL);
     await page.getByText(words).first().waitFor();
     const [projector] = await Promise.all([page.waitForEvent("popup"), person.pick("Share", "Present")]);
     await projector.getByText(words).first().waitFor();
@@ -184,12 +164,11 @@ test("Share opens the view for projectors, and copies a frame for slides", async
     await slides.setContent(`<h1>My slide</h1>${frame}`);
     await slides.frameLocator("iframe").getByText(words).first().waitFor();
     await page.evaluate(() => navigator.clipboard.writeText(""));
-    assert.deepEqual(problems, []);
   }
 });
 
 test("a saved picture of a story has the sentence, the time and the logs", async (t) => {
-  const met = await meet(visit, t, "#scenario=5&beat=6", { media: { reducedMotion: "reduce" } });
+  const met = await meet(visit, t, "#scenario=5&beat=6", STILL);
   await met.page.getByText("S3 commits b").waitFor();
   const svg = (await save(met, /^Picture .SVG/)).bytes.toString();
   const other = await visit.context.newPage();
@@ -198,13 +177,12 @@ test("a saved picture of a story has the sentence, the time and the logs", async
   const texts = await other.locator("svg text").allTextContents();
   for (const words of ["5. Network partition · 0.235 s", "a=left", "b=right"]) assert.ok(texts.includes(words), `${words}: ${texts}`);
   assert.match(texts.join(" "), /S3 commits b with the help of S4 and S5\. S1 cannot commit a, because it reaches only S2\./);
-  assert.deepEqual(met.problems, []);
 });
 
 for (const link of ["#scenario=05-partition&at=400", "#seed=3&servers=21&at=400"]) {
   test(`a saved picture of ${link} does not need the page`, async (t) => {
     const met = await meet(visit, t, link);
-    const { page, person, problems } = met;
+    const { person } = met;
     if (link.includes("scenario")) await person.enterLab();
     const servers = (await person.servers()).map(({ id }) => id);
     const svg = (await save(met, /^Picture .SVG/)).bytes.toString();
@@ -222,7 +200,6 @@ for (const link of ["#scenario=05-partition&at=400", "#seed=3&servers=21&at=400"
     for (const id of servers) assert.ok(texts.some((text) => text.includes(id)), id);
     const { width, height } = await other.locator("svg").first().boundingBox();
     assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [width * 3, height * 3]);
-    assert.deepEqual(problems, []);
   });
 }
 
@@ -237,13 +214,12 @@ test("the next visit continues the last run, and restores speed and views", asyn
   const byLink = await meet(visit, t, "#seed=9&servers=4", AGAIN);
   assert.equal(await byLink.page.locator("[data-server]").count(), 4, "a link opens its own run");
   await byLink.page.close();
-  const { page, person, problems } = await meet(visit, t, "", AGAIN);
+  const { page, person } = await meet(visit, t, "", AGAIN);
   assert.equal(await person.choice("Speed").inputValue(), speed);
   await page.getByRole("region", { name: "Keys and values" }).waitFor();
   await eventually("the last run is shown", async () => (await hash(page)) === link);
   assert.equal(await person.now(), 700);
   assert.equal((await person.see("S2")).role, "crashed");
-  assert.deepEqual([...first.problems, ...problems], []);
 });
 
 test("a story of the last visit is offered until the first action", async (t) => {
@@ -253,11 +229,10 @@ test("a story of the last visit is offered until the first action", async (t) =>
   await taken.person.lesson.waitFor();
   await taken.page.close();
 
-  const { person, problems } = await meet(visit, t, "", { wishes });
+  const { person } = await meet(visit, t, "", { wishes });
   await person.button("Continue last run").waitFor();
   await person.shortcut("1", "c");
   await person.button("Continue last run").waitFor({ state: "detached" });
-  assert.deepEqual([...taken.problems, ...problems], []);
 });
 
 test("a frame can be copied without the clipboard of HTTPS", async (t) => {

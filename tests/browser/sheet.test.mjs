@@ -1,14 +1,10 @@
 // The sheet of rules: it has all rules, marks the won attacks, prints on one page, and leads on.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ realistic: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ realistic: true });
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const pictures = (page) => page.getByRole("listitem").getByRole("figure");

@@ -1,15 +1,11 @@
 // The space-time diagram, its highlights in the ring and the log, and the state machines.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { box, eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 /** Opens a page at 700 ms of seed 42, with `x=1` committed and the diagram open. */
 async function opened(t) {
@@ -38,7 +34,7 @@ async function stretch(diagram) {
 }
 
 test("servers, entries and messages with the pointer or the focus are highlighted everywhere", async (t) => {
-  const { page, person, diagram, problems } = await opened(t);
+  const { page, person, diagram } = await opened(t);
   const row = (id) => person.logGrid.getByRole("rowheader", { name: new RegExp(`^${id}`) });
   const away = () => page.mouse.move(1, 1);
   const before = await seen(diagram);
@@ -67,11 +63,10 @@ test("servers, entries and messages with the pointer or the focus are highlighte
   await person.selectNothing();
   await page.mouse.move(x + width / 2, y + height / 2);
   await eventually("the receiver of the message is highlighted", () => isLit(row(To)));
-  assert.deepEqual(problems, []);
 });
 
 test("keys select the messages in the diagram, and the caption describes them", async (t) => {
-  const { page, person, diagram, caption, problems } = await opened(t);
+  const { page, person, diagram, caption } = await opened(t);
   await diagram.focus();
   await page.keyboard.press("ArrowDown");
   const first = await eventually("the caption describes a message", () => caption.textContent());
@@ -89,11 +84,10 @@ test("keys select the messages in the diagram, and the caption describes them", 
     await page.keyboard.press("ArrowDown");
     return /^(append|request|1 entry)/.test(await caption.textContent());
   });
-  assert.deepEqual(problems, []);
 });
 
 test("keys, buttons, the wheel and the mouse move and zoom the diagram, and a click goes to a moment", async (t) => {
-  const { page, person, diagram, problems } = await opened(t);
+  const { page, person, diagram } = await opened(t);
   const start = await stretch(diagram);
   assert.ok(start[0] < 0.7 && 0.7 < start[1]);
   const after = async (act) => {
@@ -131,11 +125,10 @@ test("keys, buttons, the wheel and the mouse move and zoom the diagram, and a cl
   await page.mouse.click(x + 40 + (width - 40) / 2, y + height - 5);
   const expected = ((from + to) / 2) * 1_000;
   await eventually("the page shows the moment", async () => Math.abs((await person.now()) - Math.min(expected, 700)) < 5);
-  assert.deepEqual(problems, []);
 });
 
 test("the state machines replace the logs, and mark servers that lag", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.ask({ key: "x", value: "1" });
   await person.shortcut("m");
   const table = page.getByRole("region", { name: "Keys and values" });
@@ -155,5 +148,4 @@ test("the state machines replace the logs, and mark servers that lag", async (t)
   assert.equal(new Set(prints).size, 1);
   await person.shortcut("m");
   await person.logGrid.waitFor();
-  assert.deepEqual(problems, []);
 });

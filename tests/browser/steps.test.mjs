@@ -1,18 +1,13 @@
 // The step bar and its keys are the same in every place.
 
-import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { STEP_KEYS } from "../../web/js/element/steps.js";
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ reducedMotion: "reduce" });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ reducedMotion: "reduce" });
 
 const attacks = new URL("../../static/attacks/", import.meta.url);
 const firstAttack = readdirSync(attacks).find((file) => file.startsWith("01-"));
@@ -49,7 +44,7 @@ const keysOf = (direction) => Object.keys(STEP_KEYS).filter((key) => STEP_KEYS[k
 
 for (const [place, { address, first, second, prepare }] of Object.entries(PLACES)) {
   test(`${place} has the common step bar and its keys`, async (t) => {
-    const { page, problems } = await meet(visit, t, address);
+    const { page } = await meet(visit, t, address);
     const bar = page.getByRole("group", { name: "Steps", exact: true });
     const shows = (hasText) => bar.filter({ hasText }).waitFor();
     await prepare?.(page);
@@ -67,6 +62,5 @@ for (const [place, { address, first, second, prepare }] of Object.entries(PLACES
       await page.keyboard.press(key);
       await shows(first);
     }
-    assert.deepEqual(problems, []);
   });
 }

@@ -3,36 +3,27 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
-import { shot, startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { test } from "node:test";
+import { sharedVisit, shot } from "./harness.mjs";
+import { eventually, hash, meet } from "./person.mjs";
+import { text as sample } from "./released_samples.mjs";
 
 /** @typedef {Awaited<ReturnType<typeof meet>>} Met */
 
-/** @type {Awaited<ReturnType<typeof startVisit>>} */
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
-/** @param {string} name */
-const sample = (name) => readFileSync(new URL(`../released/${name}`, import.meta.url), "utf8").trim();
 /** @param {Met} met */
 const warning = ({ page }) => page.getByRole("region", { name: "Saved run" });
-/** @param {Met} met */
-const hash = ({ page }) => page.evaluate(() => location.hash);
 
 /** Opens a file, and waits until the page shows its run. @param {Met} met @param {string} name @param {string} content */
 async function give({ page, person }, name, content) {
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), person.pick("Share", "Open a file…")]);
-  await chooser.setFiles({ name, mimeType: "application/json", buffer: Buffer.from(content) });
+  await person.openFile(name, content);
   await page.locator(".notice").getByText(`Opened the run in ${name}.`).waitFor();
 }
 
 /** Opens the address of a page on another one. @param {Met} met @param {import("node:test").TestContext} t */
 async function follow(met, t) {
-  return meet(visit, t, await hash(met));
+  return meet(visit, t, await hash(met.page));
 }
 
 test("an old link whose failure is gone has a warning, which a person can dismiss", async (t) => {
@@ -42,22 +33,20 @@ test("an old link whose failure is gone has a warning, which a person can dismis
   await met.person.button("Dismiss the warning").press("Enter");
   await warning(met).waitFor({ state: "detached" });
   assert.equal(await met.page.evaluate(() => document.activeElement?.id), "cluster");
-  assert.deepEqual(met.problems, []);
 });
 
 test("the address keeps the warning of a replay file until the run changes", async (t) => {
   const met = await meet(visit, t);
   await give(met, "replay.json", sample("links/changed-replay.json"));
   await warning(met).getByText(/plays the run differently\..*saved hash/).waitFor();
-  await eventually("the address contains the run", async () => (await hash(met)).startsWith("#run="));
+  await eventually("the address contains the run", async () => (await hash(met.page)).startsWith("#run="));
   const other = await follow(met, t);
   await warning(other).getByText(/plays the run differently/).waitFor();
 
-  const before_ = await hash(other);
+  const before_ = await hash(other.page);
   await other.person.shortcut("1", "c");
-  await eventually("the address has the new command", async () => (await hash(other)).split("&")[0] !== before_.split("&")[0]);
+  await eventually("the address has the new command", async () => (await hash(other.page)).split("&")[0] !== before_.split("&")[0]);
   assert.equal(await warning(await follow(other, t)).count(), 0);
-  assert.deepEqual([...met.problems, ...other.problems], []);
 });
 
 test("a saved run has a check, and only another run gets a warning", async (t) => {
@@ -76,7 +65,6 @@ test("a saved run has a check, and only another run gets a warning", async (t) =
     await give(met, name, text);
     assert.equal(await warning(met).count(), 0, name);
   }
-  assert.deepEqual(met.problems, []);
 });
 
 test("a trace that plays differently shows its saved events, also on a phone", async (t) => {
@@ -97,17 +85,15 @@ test("a trace that plays differently shows its saved events, also on a phone", a
   await eventually("all events are listed", async () => (await lines.count()) === length);
   await page.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
-  assert.deepEqual(met.problems, []);
 });
 
 test("Share gives a check to a run without commands, whose address stays short", async (t) => {
   await visit.context.grantPermissions(["clipboard-read", "clipboard-write"]);
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.pick("Share", "Copy a link to this moment");
   const link = await eventually("the link is copied", () => page.evaluate(() => navigator.clipboard.readText()));
   assert.match(link, /#run=1\..*&at=1000$/);
   assert.match(page.url(), /#seed=42/);
   const other = await meet(visit, t, link.slice(visit.url.length));
   assert.deepEqual([await other.person.now(), await warning(other).count()], [1_000, 0]);
-  assert.deepEqual([...problems, ...other.problems], []);
 });

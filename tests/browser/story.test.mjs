@@ -1,21 +1,17 @@
 // The main story of the page: a leader, a commit, a partition, the outcome on both sides, and back in time.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { box, eventually, meet } from "./person.mjs";
 import { assertSame } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ viewport: { width: 1440, height: 900 } });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ viewport: { width: 1440, height: 900 } });
 
 const ALL = ["S1", "S2", "S3", "S4", "S5"];
 
 test("an isolated leader loses its new entry, and the client learns it", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42");
+  const { person } = await meet(visit, t, "#seed=42");
 
   // A leader is elected within a simulated second.
   await person.reach(1_000);
@@ -92,8 +88,6 @@ test("an isolated leader loses its new entry, and the client learns it", async (
   // Going forward again leads to the same future.
   await person.seek(healed);
   assertSame(await person.picture(), asItBecame);
-
-  assert.deepEqual(problems, []);
 });
 
 /** Returns the next server in the ring. */
@@ -110,12 +104,11 @@ async function partOf(person, at) {
 }
 
 test("on a phone with the diagram, a selected server leaves the time visible", async (t) => {
-  const { page, person, problems } = await meet(visit, t, undefined, { size: { width: 390, height: 844 } });
+  const { page, person } = await meet(visit, t, undefined, { size: { width: 390, height: 844 } });
   await person.shortcut("d");
   await person.select("S1");
   const { y, height } = await box(page.getByRole("main"));
   for (const thing of [page.getByRole("status", { name: "Time", exact: true }), person.slider]) {
     assert.ok((await box(thing)).y >= y + height, `${thing} is below the stage, in which the card scrolls`);
   }
-  assert.deepEqual(problems, []);
 });

@@ -3,20 +3,13 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, hash, meet } from "./person.mjs";
+import { text as sample } from "./released_samples.mjs";
 
-/** @type {Awaited<ReturnType<typeof startVisit>>} */
-let visit;
-before(async () => {
-  visit = await startVisit({ permissions: ["clipboard-read", "clipboard-write"] });
-});
-after(() => visit?.close());
-
-const STILL = { media: { reducedMotion: "reduce" } };
-const sample = async (/** @type {string} */ name) => (await readFile(new URL(`../released/${name}`, import.meta.url), "utf8")).trim();
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"] });
 
 /** Sends the result of the displayed dialog, and returns its link. */
 async function send(/** @type {import("./person.mjs").Person} */ student, /** @type {string} */ name) {
@@ -26,7 +19,6 @@ async function send(/** @type {import("./person.mjs").Person} */ student, /** @t
   return student.page.evaluate(() => navigator.clipboard.readText());
 }
 
-const hash = (/** @type {import("playwright-core").Page} */ page) => page.evaluate(() => location.hash);
 const position = (/** @type {import("playwright-core").Page} */ page) => page.getByRole("navigation", { name: "Lecture" });
 const QUESTION = "Is <b>x</b> safe?";
 
@@ -44,7 +36,7 @@ async function copyLink(/** @type {import("./person.mjs").Person} */ teacher) {
 }
 
 test("a teacher makes, changes and presents a lecture, and collects three results", async (t) => {
-  const { page, person, problems } = await meet(visit, t, undefined, STILL);
+  const { page, person } = await meet(visit, t, undefined, STILL);
   await person.teach("Make an exercise from your run…");
   await person.button("Present").click();
   await person.alert.getByText("Part 1: Write the question.").waitFor();
@@ -109,11 +101,10 @@ test("a teacher makes, changes and presents a lecture, and collects three result
     `"'007",0,2,0,0,"No","No",2`,
     "",
   ]);
-  assert.deepEqual(problems, []);
 });
 
 test("Back, Forward and a reload keep the place in the included lecture", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lecture=raft-in-50-minutes&part=2", STILL);
+  const { page, person } = await meet(visit, t, "#lecture=raft-in-50-minutes&part=2", STILL);
   const isAt = async (/** @type {number} */ part, within = "") => {
     await position(page).getByText(`Part ${part} of`).waitFor();
     await eventually(`part ${part}`, async () => (await hash(page)) === `#lecture=raft-in-50-minutes&part=${part}${within}`);
@@ -133,11 +124,10 @@ test("Back, Forward and a reload keep the place in the included lecture", async 
   await person.goTo("Lab");
   await person.button("Back to the lecture").click();
   await isAt(3);
-  assert.deepEqual(problems, []);
 });
 
 test("the result of the exam has the chosen answers, also after another visit", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#lesson=16", STILL);
+  const { page, person } = await meet(visit, t, "#lesson=16", STILL);
   await person.button("Nobody can win").click();
   await person.lesson.getByText("is not right.").waitFor();
   await page.reload();
@@ -147,11 +137,10 @@ test("the result of the exam has the chosen answers, also after another visit", 
   const teacher = await meet(visit, t, new URL(await send(person, "Student 1")).hash);
   await teacher.page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" }).waitFor();
   await teacher.page.getByRole("row", { name: "Student 1 0 of 12 wrong" }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a teacher drops a file with results on the open dialog", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42");
+  const { page, person } = await meet(visit, t, "#seed=42");
   await person.teach("Results of a class…");
   await page.getByText("Results are self-reported").waitFor();
   const devtools = await visit.context.newCDPSession(page);
@@ -160,13 +149,12 @@ test("a teacher drops a file with results on the open dialog", async (t) => {
     await devtools.send("Input.dispatchDragEvent", { type, x: 640, y: 300, data });
   }
   await page.getByRole("row", { name: "Student 1 0 of 1 wrong" }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a saved mail is counted, and a file without a result is named", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#teach");
+  const { page, person } = await meet(visit, t, "#teach");
   await person.button("Results of a class…").click();
-  const body = btoa(`https://example.org/${await sample("result-link.txt")}`);
+  const body = btoa(`https://example.org/${sample("result-link.txt")}`);
   const mail = `From: student@example.org\r\nContent-Transfer-Encoding: base64\r\n\r\n${body}\r\n`;
   const [picker] = await Promise.all([page.waitForEvent("filechooser"), person.button("Choose files…").click()]);
   await picker.setFiles([
@@ -175,11 +163,10 @@ test("a saved mail is counted, and a file without a result is named", async (t) 
   ]);
   await page.getByText("1 result", { exact: true }).waitFor();
   await page.getByText("The file “notes.txt” has no result.").waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a presented whiteboard has large logs and step text, and small cards", async (t) => {
-  const { page, problems } = await meet(visit, t, "?view=present#whiteboard=figure-8&step=5", STILL);
+  const { page } = await meet(visit, t, "?view=present#whiteboard=figure-8&step=5", STILL);
   await page.getByRole("status", { name: "This step" }).getByText("S5 wins").waitFor();
 
   /** Returns the size of the type and the lower edge of the last match, as shares of the screen's height. */
@@ -198,11 +185,10 @@ test("a presented whiteboard has large logs and step text, and small cards", asy
       });
     }
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a question needs no logs, and a score includes the questions of skipped parts", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#teach", STILL);
+  const { page, person } = await meet(visit, t, "#teach", STILL);
   const generated = [1, 2, 3, 4, 5, 6].map((seed) => ({ practice: `2.winners.${seed}` }));
   const buffer = Buffer.from(JSON.stringify({ version: 1, parts: [...generated, { lesson: 16 }] }));
   await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer });
@@ -227,12 +213,11 @@ test("a question needs no logs, and a score includes the questions of skipped pa
 
   const teacher = await meet(visit, t, new URL(await send(person, "Student 1")).hash);
   await teacher.page.getByRole("row", { name: "Student 1 1 of 8 right" }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("an old link into a lecture opens the same passage, and its lessons print without mark-up", async (t) => {
   const lecture = "#lecture=raft-in-50-minutes";
-  const { page, person, problems } = await meet(visit, t, `${lecture}&part=3&beat=7`, STILL);
+  const { page, person } = await meet(visit, t, `${lecture}&part=3&beat=7`, STILL);
   await position(page).getByText("Part 3 of").waitFor();
   await person.lesson.locator(".headline", { hasText: "prevLogTerm" }).waitFor();
 
@@ -240,5 +225,4 @@ test("an old link into a lecture opens the same passage, and its lessons print w
   await page.getByRole("checkbox", { name: "With the questions of lessons" }).check();
   await page.getByRole("heading", { name: /^3(\.1)?$/ }).waitFor();
   assert.doesNotMatch(await page.locator(".handout").innerText(), /\*\*|\[\[|@then|@deeper/);
-  assert.deepEqual(problems, []);
 });

@@ -1,18 +1,14 @@
 // Tickets, sold with and without Raft.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 test("a person sells tickets on both sides of a partition", async (t) => {
-  const { person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   await person.say("sell tickets with and without");
   const table = person.page.getByRole("region", { name: "Tickets" });
   const sell = (server, way) => table.getByRole("button", { name: `Sell a ticket on ${server}: ${way}` });
@@ -35,11 +31,10 @@ test("a person sells tickets on both sides of a partition", async (t) => {
     const buttons = ["S1", "S2", "S3", "S4", "S5"].map((server) => sell(server, "counter").isDisabled());
     return (await Promise.all(buttons)).every(Boolean);
   });
-  assert.deepEqual(problems, []);
 });
 
 test("a scenario has the tickets in the place of the logs, and the lab shows both", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#scenario=41-last-tickets");
+  const { page, person } = await meet(visit, t, "#scenario=41-last-tickets");
   await page.getByRole("heading", { name: "10 tickets, sold with Raft and with two CRDTs" }).waitFor();
 
   await person.readTo("The network heals");
@@ -47,5 +42,4 @@ test("a scenario has the tickets in the place of the logs, and the lab shows bot
   await person.enterLab();
   await page.getByRole("complementary", { name: "CRDT synchroniser" }).getByText("13 sold").waitFor();
   await person.logGrid.waitFor();
-  assert.deepEqual(problems, []);
 });

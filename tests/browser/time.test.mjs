@@ -1,19 +1,15 @@
 // Time: playing, steps from event to event, the time bar, jumps, undo, and branches that begin in the past.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { centre, eventually, meet } from "./person.mjs";
 import { assertSame } from "./picture.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 test("the space bar and a button play and pause, and keys change the speed", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42");
+  const { page, person } = await meet(visit, t, "#seed=42");
   assert.equal(await person.isPlaying(), true);
   await eventually("time advances", async () => (await person.now()) > 0);
   await page.keyboard.press("Space");
@@ -37,11 +33,10 @@ test("the space bar and a button play and pause, and keys change the speed", asy
   assert.equal(await chosen(), "1×");
   await person.shortcut(...all.map(() => "["));
   assert.equal(await chosen(), "1/100×", "the speed stays at the slowest");
-  assert.deepEqual(problems, []);
 });
 
 test("an action plays after a shared moment, a drag and a visit to Learn, but not after Pause", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42&at=1000", { untouched: true });
+  const { person } = await meet(visit, t, "#seed=42&at=1000", { untouched: true });
   const playsAfterWrite = async () => {
     await person.timeButton("Play").waitFor();
     await person.button("Write").click();
@@ -56,11 +51,10 @@ test("an action plays after a shared moment, a drag and a visit to Learn, but no
   assert.equal(await playsAfterWrite(), true);
   await person.pause();
   assert.equal(await playsAfterWrite(), false);
-  assert.deepEqual(problems, []);
 });
 
 test("a step forward and a step back lead to the same picture", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42&at=300");
+  const { person } = await meet(visit, t, "#seed=42&at=300");
   const pictures = [await person.picture()];
   const moments = [await person.now()];
   for (let step = 0; step < 3; step++) {
@@ -79,11 +73,10 @@ test("a step forward and a step back lead to the same picture", async (t) => {
   assertSame(await person.picture(), pictures[2]);
   await person.shortcut("ArrowLeft");
   assertSame(await person.picture(), pictures[1]);
-  assert.deepEqual(problems, []);
 });
 
 test("keys move the thumb of the time bar within the known run", async (t) => {
-  const { person, problems } = await meet(visit, t, "#seed=42&at=700");
+  const { person } = await meet(visit, t, "#seed=42&at=700");
   const keys = [
     ["ArrowLeft", 690],
     ["ArrowDown", 680],
@@ -103,11 +96,10 @@ test("keys move the thumb of the time bar within the known run", async (t) => {
   assert.match(await person.slider.getAttribute("aria-valuetext"), /^\d+\.\d{3} s of \d+\.\d{3} s$/);
   await person.pressQuickly(["Home", ...Array(2).fill("PageUp"), ...Array(12).fill("ArrowRight"), ...Array(3).fill("ArrowLeft")]);
   await eventually("every key makes one step, even on a busy page", async () => (await person.now()) === 590);
-  assert.deepEqual(problems, []);
 });
 
 test("the thumb of the time bar follows the mouse, and pauses the run", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1200");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1200");
   const end = await person.end();
   const track = await person.track();
   const perPixel = end / ((await centre(person.slider)).x - track.x);
@@ -128,11 +120,10 @@ test("the thumb of the time bar follows the mouse, and pauses the run", async (t
   await page.mouse.click(track.x + track.width * 0.25, track.y + track.height / 2);
   const thumb = await centre(person.slider);
   assert.ok(Math.abs(thumb.x - (track.x + track.width * 0.25)) <= 2, "a click on the bar moves the thumb there");
-  assert.deepEqual(problems, []);
 });
 
 test("events and requests lead to their moments", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { person } = await meet(visit, t);
   const leader = await person.leader();
   await person.ask({ key: "x", value: "1" });
   await person.playUntil("x=1 is committed", async () => (await person.committedOn("x=1")).length === 5);
@@ -157,7 +148,6 @@ test("events and requests lead to their moments", async (t) => {
   assert.deepEqual(await all(), whole, "nothing has disappeared");
   await person.shortcut("e");
   await person.events.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 const reigns = (page) => page.getByRole("list", { name: /leader/i }).getByRole("listitem");
@@ -165,7 +155,7 @@ const reigns = (page) => page.getByRole("list", { name: /leader/i }).getByRole("
 const lasted = async (page) => (await reigns(page).allInnerTexts()).map((text) => /(.*) for ([\d.]+) s, since ([\d.]+) s/.exec(text)).map(([, who, time, since]) => ({ who, time: Number(time) * 1_000, since: Number(since) * 1_000 }));
 
 test("the time bar tells who led, for how long, and what went wrong", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1000");
   const leader = await person.leader();
   const [vacant, first] = await lasted(page);
   assert.deepEqual([vacant.who, first.who], ["No leader", `${leader.id} leads term ${leader.term}`]);
@@ -183,11 +173,10 @@ test("the time bar tells who led, for how long, and what went wrong", async (t) 
 
   await page.keyboard.press("End");
   assert.equal(await person.now(), await person.end());
-  assert.deepEqual(problems, []);
 });
 
 test("the time bar zooms with buttons, keys and the wheel", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1200");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1200");
   const track = await person.track();
   const place = async () => ((await centre(person.slider)).x - track.x) / track.width;
   const before = await place();
@@ -202,11 +191,10 @@ test("the time bar zooms with buttons, keys and the wheel", async (t) => {
   await page.mouse.move(track.x + track.width * 0.5, track.y + 10);
   await page.mouse.wheel(0, -100);
   await eventually("the wheel zooms", async () => Math.abs((await place()) - now / 2_000) > 0.02);
-  assert.deepEqual(problems, []);
 });
 
 test("after a click, the space bar belongs to the page", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1000");
   await page.getByRole("button", { name: "Link S1–S2, connected" }).click({ force: true });
   const cut = page.getByRole("button", { name: /^Link S1–S2, cut/ });
   await cut.waitFor();
@@ -219,11 +207,10 @@ test("after a click, the space bar belongs to the page", async (t) => {
   await page.keyboard.press("Space");
   assert.equal(await person.isPlaying(), true);
   await person.pause();
-  assert.deepEqual(problems, []);
 });
 
 test("the address keeps the moment of a paused run", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=1000");
+  const { page, person } = await meet(visit, t, "#seed=42&at=1000");
   const at = () => page.evaluate(() => new URLSearchParams(location.hash.slice(1)).get("at"));
   assert.equal(await at(), "1000");
   await person.seek(400);
@@ -232,11 +219,10 @@ test("the address keeps the moment of a paused run", async (t) => {
   await eventually("the page opens there", async () => (await person.now()) === 400);
   await person.play();
   await eventually("a run that plays has no moment", async () => (await at()) === null);
-  assert.deepEqual(problems, []);
 });
 
 test("undo and redo move from action to action", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.shortcut("2", "c", "3", "c");
   const down = async () => (await person.servers()).filter(({ role }) => role === "crashed").map(({ id }) => id).join(" ");
   assert.equal(await down(), "S2 S3");
@@ -245,16 +231,15 @@ test("undo and redo move from action to action", async (t) => {
   await page.keyboard.press("Control+z");
   assert.equal(await down(), "");
   await person.cluster("Undo");
-  await eventually("the page reports that there is nothing to undo", async () => (await person.alert.innerText()).includes("nothing to undo"));
+  await person.reported("nothing to undo");
   await person.cluster("Redo");
   assert.equal(await down(), "S2");
   await page.keyboard.press("Control+Shift+z");
   assert.equal(await down(), "S2 S3");
-  assert.deepEqual(problems, []);
 });
 
 test("buttons and keys jump between elections, crashes and faults", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=600");
+  const { page, person } = await meet(visit, t, "#seed=42&at=600");
   await person.shortcut("1", "c");
   await person.playUntil("there is a new leader", () => person.leader());
   await person.wait(100);
@@ -274,7 +259,7 @@ test("buttons and keys jump between elections, crashes and faults", async (t) =>
   assert.ok(Math.abs((await person.now()) - 600) <= 1);
   assert.equal(await previous.getAttribute("aria-disabled"), "true");
   await previous.press("Enter");
-  await eventually("the page reports that there is no earlier crash", async () => (await person.alert.innerText()).includes("No earlier crash"));
+  await person.reported("No earlier crash");
 
   await kind.selectOption("elections");
   await page.keyboard.press("Escape");
@@ -285,7 +270,6 @@ test("buttons and keys jump between elections, crashes and faults", async (t) =>
   assert.ok(await person.leader(), "the next mark is the election of a leader");
   await person.shortcut(",");
   assert.equal(await person.now(), election);
-  assert.deepEqual(problems, []);
 });
 
 const lanes = (page) => page.getByRole("region", { name: "Branches" });
@@ -295,7 +279,7 @@ const others = (page) => lanes(page).getByRole("list", { name: "Other branches" 
 const focused = (place) => eventually(`${place} has the focus`, async () => (await place.count()) === 1 && place.evaluate((element) => element === document.activeElement));
 
 test("a command in the past creates a branch, and branches can be opened, renamed and deleted", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#seed=42&at=500");
+  const { page, person } = await meet(visit, t, "#seed=42&at=500");
   assert.equal(await lanes(page).count(), 0, "a single branch has no lane");
   await person.ask({ key: "x", value: "1" });
   await person.playUntil("x=1 is committed", async () => (await person.committedOn("x=1")).length === 5);
@@ -343,5 +327,4 @@ test("a command in the past creates a branch, and branches can be opened, rename
   await page.keyboard.press("Delete");
   await sure.getByRole("button", { name: "Delete" }).click();
   await lanes(page).waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });

@@ -1,25 +1,20 @@
 // The tour, as a newcomer uses it. `web/ui/src/state/learn/tour/tests.rs` checks its files.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { STILL } from "./fit_walk.mjs";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { violations } from "./looks.mjs";
-import { eventually, meet } from "./person.mjs";
+import { STILL, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 import { SCREENS, reach, tourFile, walk } from "./tour_walk.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ locale: "zh-CN", hasTouch: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ locale: "zh-CN", hasTouch: true });
 
 const english = tourFile("en");
 const chinese = tourFile("zh-Hans");
 
 /** Opens a screen in English. */
-async function open(t, screen, options = { media: STILL }) {
+async function open(t, screen, options = STILL) {
   const met = await meet(visit, t, `#tour&screen=${screen}&lang=en`, options);
   await reach(met.page, screen);
   await painted(met.page);
@@ -45,7 +40,7 @@ async function drawBetween(page, ...gaps) {
 }
 
 test("a tap sends a write, and the slider drags back through it", async (t) => {
-  const { page, person, problems } = await open(t, "leader", {});
+  const { page, person } = await open(t, "leader", {});
   const saved = person.ring.getByText(`x=1 ${english.picture.done}`);
   const slider = page.getByRole("slider", { name: english.page.moment });
 
@@ -67,18 +62,16 @@ test("a tap sends a write, and the slider drags back through it", async (t) => {
   await slider.click();
   await page.keyboard.press("ArrowRight");
   await reach(page, "choose");
-  assert.deepEqual(problems, []);
 });
 
 test("voters that include a holder of the entry get an explanation", async (t) => {
-  const { page, problems } = await open(t, "pick");
+  const { page } = await open(t, "pick");
   for (const server of ["4", "5", "3"]) await page.keyboard.press(server);
   await page.getByText(english.page.overlap).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a click, a button or a digit crashes any server, without a verdict", async (t) => {
-  const { page, person, problems } = await open(t, "choose");
+  const { page, person } = await open(t, "choose");
   const ways = {
     S1: () => page.locator("#server-1").click(),
     S2: () => person.button("Crash S2").click(),
@@ -91,11 +84,10 @@ test("a click, a button or a digit crashes any server, without a verdict", async
     await page.keyboard.press("ArrowLeft");
     await reach(page, "choose");
   }
-  assert.deepEqual(problems, []);
 });
 
 test("a challenge has a hint, buttons and receipts, and keeps its caption when it is solved", async (t) => {
-  const { page, person, problems } = await open(t, "your-faults", {});
+  const { page, person } = await open(t, "your-faults", {});
   const text = (key) => page.getByText(english.texts[key]);
   await person.button(english.page.heal, { disabled: true }).waitFor();
   await person.button(english.page.hint).click();
@@ -117,11 +109,10 @@ test("a challenge has a hint, buttons and receipts, and keeps its caption when i
   await person.button(english.page.heal, { disabled: false }).waitFor();
   await person.button("Next").click();
   await reach(page, "rules");
-  assert.deepEqual(problems, []);
 });
 
 test("the wrong vote loses the write, and then the tour goes back to the vote", async (t) => {
-  const { page, person, problems } = await open(t, "ballot");
+  const { page, person } = await open(t, "ballot");
   const copies = page.locator(".pictures > .log").getByText("x=7", { exact: true });
 
   await person.button("Yes").click();
@@ -133,7 +124,6 @@ test("the wrong vote loses the write, and then the tour goes back to the vote", 
     await person.ring.getByText(count === 0 ? "x=7 lost" : "x=7 saved").waitFor();
     assert.equal(await page.getByText(english.page.not_raft).count(), screen === "refusal" ? 0 : 1);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("the meter counts the votes", async (t) => {
@@ -151,7 +141,7 @@ test("the right line makes the partition, and another line gets a hint", async (
 });
 
 test("a Chinese browser gets an offer, the link keeps the choice, and the map stays English", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#tour&screen=majority", { media: STILL });
+  const { page, person } = await meet(visit, t, "#tour&screen=majority", STILL);
   await person.button(chinese.language.offer).click();
   await page.waitForURL(/#tour&screen=majority&lang=zh-Hans$/);
 
@@ -167,11 +157,10 @@ test("a Chinese browser gets an offer, the link keeps the choice, and the map st
   await person.button(chinese.page.leave).click();
   await page.locator('html[lang="en"]').waitFor();
   assert.equal(await page.title(), "Raftarium");
-  assert.deepEqual(problems, []);
 });
 
 test("no screen in Chinese has an English text or label that its file lacks", async (t) => {
-  const { page, problems } = await meet(visit, t, "#tour&lang=zh-Hans", { media: STILL });
+  const { page } = await meet(visit, t, "#tour&lang=zh-Hans", STILL);
   const latinWords = (text) => text.match(/[a-z]{2,}/gi) ?? [];
   const sentences = Object.values(chinese.texts).join(" ").replaceAll(/\|[a-z ]+/g, "");
   const allowed = new Set(latinWords(`${sentences} ${chinese.language.note} ${english.language.name}`));
@@ -185,11 +174,10 @@ test("no screen in Chinese has an English text or label that its file lacks", as
     const untranslated = latinWords(shown).filter((word) => !allowed.has(word));
     assert.deepEqual(untranslated, [], screen);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("on a projector, a clicker reveals an answer and goes back across chapters", async (t) => {
-  const { page } = await meet(visit, t, "?view=present#tour&screen=replication", { media: STILL });
+  const { page } = await meet(visit, t, "?view=present#tour&screen=replication", STILL);
   await reach(page, "replication");
   await page.keyboard.press("PageUp");
   await reach(page, SCREENS[SCREENS.indexOf("replication") - 1]);
@@ -202,18 +190,17 @@ test("on a projector, a clicker reveals an answer and goes back across chapters"
 });
 
 test("the end leads to the lessons, the attacks and the lab, and the browser's Back returns", async (t) => {
-  const { page, problems } = await open(t, "rules");
+  const { page } = await open(t, "rules");
   for (const [way, address] of Object.entries({ lessons: /#lesson=01/, attacks: /#attack=0?1/, lab: /run=/ })) {
     await page.getByRole("button", { name: english.page[way] }).click();
     await page.waitForURL(address);
     await page.goBack();
     await reach(page, "rules");
   }
-  assert.deepEqual(problems, []);
 });
 
 test("the copied link opens the beginning in the reader's language", async (t) => {
-  const { page, person, problems } = await meet(visit, t, "#tour&screen=rules&lang=zh-Hans", { media: STILL });
+  const { page, person } = await meet(visit, t, "#tour&screen=rules&lang=zh-Hans", STILL);
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await person.button(chinese.page.copy).click();
   await person.button(chinese.page.copied).waitFor();
@@ -221,13 +208,12 @@ test("the copied link opens the beginning in the reader's language", async (t) =
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await reach(page, "welcome");
   await page.locator('html[lang="zh-Hans"]').waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("axe finds no fault in a move, a prediction, a challenge or the ending", async (t) => {
   const schemes = { leader: "light", "two-leaders": "dark", "your-faults": "light", rules: "dark" };
   for (const [screen, colorScheme] of Object.entries(schemes)) {
-    const { page } = await open(t, screen, { media: { ...STILL, colorScheme } });
+    const { page } = await open(t, screen, { media: { ...STILL.media, colorScheme } });
     assert.deepEqual(await violations(page), [], screen);
   }
 });

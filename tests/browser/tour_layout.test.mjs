@@ -1,19 +1,14 @@
 // Checks the layout of every screen of the tour, in every language.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { FRAME, SIZES, hidden } from "./fit.mjs";
-import { STILL } from "./fit_walk.mjs";
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { WALKED_WINDOWS, faults, viewport } from "./layout.mjs";
-import { meet } from "./person.mjs";
+import { STILL, go, meet } from "./person.mjs";
 import { LANGUAGES, reach, walk } from "./tour_walk.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 async function flawsOfScreen(page) {
   const also = [".headline", ".player .button"];
@@ -33,7 +28,7 @@ function placesOfParts() {
 for (const language of LANGUAGES) {
   for (const size of WALKED_WINDOWS) {
     test(`the tour in ${language} fits ${size}`, async (t) => {
-      const { page, problems } = await meet(visit, t, `#tour&lang=${language}`, { media: STILL, size: viewport(size) });
+      const { page } = await meet(visit, t, `#tour&lang=${language}`, { ...STILL, size: viewport(size) });
 
       const found = [];
       const places = new Set();
@@ -41,7 +36,7 @@ for (const language of LANGUAGES) {
         if (screen !== "rules") places.add(await page.evaluate(placesOfParts));
         found.push(...(await flawsOfScreen(page)).map((flaw) => `${screen}: ${flaw}`));
       }
-      assert.deepEqual([...found, ...problems], []);
+      assert.deepEqual(found, []);
       assert.equal(places.size, 1, `parts move: ${[...places].join("\n")}`);
     });
   }
@@ -61,12 +56,12 @@ const VIEWS = {
 
 for (const [name, { view = "", ...options }] of Object.entries(VIEWS)) {
   test(`the crowded screens fit ${name}`, async (t) => {
-    const { page, problems } = await meet(visit, t, `${view}#tour`, { media: STILL, ...options });
+    const { page } = await meet(visit, t, `${view}#tour`, { ...STILL, ...options });
     await reach(page, "welcome");
     for (const screen of CROWDED_SCREENS) {
-      await page.evaluate((hash) => (location.hash = hash), `#tour&screen=${screen}`);
+      await go(page, `#tour&screen=${screen}`);
       await reach(page, screen);
-      assert.deepEqual([...(await flawsOfScreen(page)), ...problems], [], screen);
+      assert.deepEqual(await flawsOfScreen(page), [], screen);
     }
   });
 }

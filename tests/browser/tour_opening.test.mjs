@@ -2,14 +2,13 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, test } from "node:test";
+import { test } from "node:test";
 
-import { startVisit, watchProblems } from "./harness.mjs";
+import { sharedVisit, watchProblems } from "./harness.mjs";
 import { painted } from "./picture.mjs";
 import { awaitRendering } from "./rendering.mjs";
 
-const visit = await startVisit();
-after(() => visit.close());
+const visit = await sharedVisit();
 
 const wordsIn = async (tag) => JSON.parse(await readFile(new URL(`../../static/tour/${tag}.json`, import.meta.url)));
 

@@ -1,14 +1,13 @@
 // A translated page says the same as an untranslated one, after every step.
 
 import assert from "node:assert/strict";
-import { after, test } from "node:test";
+import { test } from "node:test";
 
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
 import { painted } from "./picture.mjs";
 import { MARK, translate } from "./translator.mjs";
 
-const visit = await startVisit({ reducedMotion: "reduce" });
-after(() => visit.close());
+const visit = await sharedVisit({ reducedMotion: "reduce" });
 
 const times = (count, ...keys) => Array(count).fill(keys).flat();
 

@@ -1,18 +1,13 @@
 // A link shows its reader the screen of its sender: the exact event, the card, the answer and the note.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { shot, startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit, shot } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
 const NOTE = "Is <b>x=1</b> safe? S1 has it & nobody else does.\nLook at entry 2, then heal the network.";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ viewport: { width: 1280, height: 720 } });
-  await visit.context.grantPermissions(["clipboard-read", "clipboard-write"]);
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], viewport: { width: 1280, height: 720 } });
 
 const noteBar = (page) => page.getByRole("region", { name: "Note in this link" });
 const noteField = (page) => page.getByRole("textbox", { name: "Note for the reader" });
@@ -53,7 +48,5 @@ test("a reader sees the sender's event, card, answer and note, and can pass them
 
     await reader.person.button("Remove the note").click();
     await eventually("the address loses the note", () => reader.page.url().endsWith("&why=NotCommitted-entry-1-2"));
-    assert.deepEqual(reader.problems, []);
   }
-  assert.deepEqual(sender.problems, []);
 });

@@ -2,17 +2,13 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
-import { eventually, meet } from "./person.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
+import { STILL, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 import { Whiteboard } from "./whiteboard.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ permissions: ["clipboard-read", "clipboard-write"], hasTouch: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], hasTouch: true });
 
 const read = (file) => readFileSync(new URL(file, import.meta.url), "utf8");
 const example = (name) => read(`../../sim/src/whiteboard/examples/${name}.txt`);
@@ -23,18 +19,17 @@ async function open(t, address, options) {
 }
 
 test("a question takes one paste and three clicks, and the copied text has the answer", async (t) => {
-  const { page, board, problems } = await open(t, "#seed=42&at=1000");
+  const { page, board } = await open(t, "#seed=42&at=1000");
   await board.paste(example("late-append"));
   await page.waitForURL(/#whiteboard=late-append/);
 
   const copied = await board.copy("Copy the Markdown");
   assert.match(copied, /the log keeps entry 3/);
   assert.match(copied, /#whiteboard=late-append/);
-  assert.deepEqual(problems, []);
 });
 
 test("a proof is walked step by step, and its link shows the same on a phone", async (t) => {
-  const { page, board, problems } = await open(t, "#whiteboard");
+  const { page, board } = await open(t, "#whiteboard");
   // As on a slow device, each piece of work takes so long that the page pauses after it.
   await page.evaluate(() => {
     const real = Date.now;
@@ -59,11 +54,10 @@ test("a proof is walked step by step, and its link shows the same on a phone", a
   await phone.board.button("Type or paste logs").tap();
   await phone.board.paste(example("figure-7"));
   await eventually("the pasted logs are on the screen", async () => (await phone.board.table.boundingBox()).y > 0);
-  assert.deepEqual([...problems, ...phone.problems], []);
 });
 
 test("our own Markdown can be pasted into either field, and the history plays by itself", async (t) => {
-  const { page, board, problems } = await open(t, "#whiteboard=repeated-vote&step=5");
+  const { page, board } = await open(t, "#whiteboard=repeated-vote&step=5");
   const markdown = await board.copy("Copy the Markdown");
   for (const field of [board.logs, board.steps]) {
     await board.logs.fill("S1: 1\nS2: 1");
@@ -82,11 +76,10 @@ test("our own Markdown can be pasted into either field, and the history plays by
   await page.getByText(/^Step 2 of/).waitFor();
   await page.keyboard.press("ControlOrMeta+z");
   assert.equal(await board.logs.inputValue(), "S1: 1 1 2\nS2: 1");
-  assert.deepEqual(problems, []);
 });
 
 test("cells change by keyboard and by touch, and Undo restores the typed text", async (t) => {
-  const { page, board, problems } = await open(t, "#whiteboard");
+  const { page, board } = await open(t, "#whiteboard");
   const typed = "a = [1, 1]\nb = [1]\nc = [1]";
   await board.logs.fill(typed);
 
@@ -111,11 +104,10 @@ test("cells change by keyboard and by touch, and Undo restores the typed text", 
 
   for (let change = 0; change < 10; change++) await board.button("Undo").tap();
   assert.equal(await board.logs.inputValue(), typed);
-  assert.deepEqual(problems, []);
 });
 
 test("messages wait for a click, and a bad line says why", async (t) => {
-  const { page, board, problems } = await open(t, "#whiteboard");
+  const { page, board } = await open(t, "#whiteboard");
   await board.logs.focus();
   await board.paste("S1: 1\nS2: 1\nS3: 1 1");
   for (const name of ["S1 times out", "Drop S1 to S3", "Deliver S1 to S2", "Deliver S2 to S1"]) await board.press(name);
@@ -127,11 +119,10 @@ test("messages wait for a click, and a bad line says why", async (t) => {
   await board.logs.fill("S1: 1\nS2: 1\nS1: 2");
   await page.getByText(/^Line 3: S1 already has a log/).waitFor();
   assert.equal(await page.locator("[inert] .cell.t1[id]").count(), 4, "the last readable logs stay");
-  assert.deepEqual(problems, []);
 });
 
 test("the lab leads to the whiteboard and back, also with the browser's Back", async (t) => {
-  const { page, person, board, problems } = await open(t, "#seed=42&at=1000");
+  const { page, person, board } = await open(t, "#seed=42&at=1000");
   await person.cluster("Edit on the whiteboard");
   assert.match(await board.logs.inputValue(), /^S1: 1 +leader/m);
   await board.steps.fill("S1 crashes\nS3 wins");
@@ -150,11 +141,10 @@ test("the lab leads to the whiteboard and back, also with the browser's Back", a
 
   await person.say("edit log");
   await board.logs.waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("names and notes stay text", async (t) => {
-  const { page, board, problems } = await open(t, "#whiteboard");
+  const { page, board } = await open(t, "#whiteboard");
   const markup = "<img src=x onerror=alert(1)>";
   await board.paste(`Is ${markup} text?\nA&B: 1(<b>x</b>)\nC: 1\nD: 1\nC wins # </text></svg>${markup}`);
   await board.step.getByText(markup).waitFor();
@@ -165,16 +155,14 @@ test("names and notes stay text", async (t) => {
   await page.getByRole("dialog").getByRole("img").evaluate((image) => image.decode());
   const [download] = await Promise.all([page.waitForEvent("download"), board.button("Save as PNG").click()]);
   assert.equal(readFileSync(await download.path()).subarray(1, 4).toString(), "PNG");
-  assert.deepEqual(problems, []);
 });
 
 test("the card of an entry on all disks says that it is safe, and leads to the whiteboard", async (t) => {
-  const { page, person, problems } = await open(t, "#scenario=06-figure-7", { media: { reducedMotion: "reduce" } });
+  const { page, person } = await open(t, "#scenario=06-figure-7", STILL);
   await person.enterLab();
   await person.logGrid.getByRole("button", { name: /^S1 index 1,/ }).click();
   await person.inspector.getByText(/^It is safe: no leader can replace it/).waitFor();
 
   await person.button("Show it on the whiteboard").click();
   await page.getByText(/^Entry 1 of term 1 is safe/).waitFor();
-  assert.deepEqual(problems, []);
 });

@@ -1,19 +1,15 @@
 // Stories on the whiteboard: lines that are not understood, the buttons for steps, and answers about the present.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { PHONE, openBoard } from "./whiteboard.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ permissions: ["clipboard-read", "clipboard-write"], hasTouch: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], hasTouch: true });
 
 test("the page stops at a line that is not understood, until it is replaced or a note", async (t) => {
   const text = "S1 wins\nS2 crashs\nthe weather turns bad\nS1 appends x=1\nS3 appends y=1";
-  const { page, board, problems } = await openBoard(visit, t, { text });
+  const { page, board } = await openBoard(visit, t, { text });
   await board.step.getByText("Not understood: S2 crashs").waitFor();
   assert.equal(await board.button("Next").getAttribute("aria-disabled"), "true");
   assert.equal(await page.locator(".lines .played").count(), 1);
@@ -31,11 +27,10 @@ test("the page stops at a line that is not understood, until it is replaced or a
   assert.equal(await page.getByRole("region", { name: "Who can win?" }).count(), 0);
   await board.press("Make notes of all 2 such lines");
   await board.table.getByRole("button", { name: /^S1 leader/ }).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("buttons partition, heal, read, add and remove, and the table shows the sides and the members", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t, { text: "S1 wins\nS1 appends x=1\nS1 replicates to all" });
+  const { page, board } = await openBoard(visit, t, { text: "S1 wins\nS1 appends x=1\nS1 replicates to all" });
   await board.press("Partition");
   await page.getByRole("group", { name: "One side of the partition" }).getByRole("button", { name: "S3" }).tap();
   await board.addStep("Cut it off from the others");
@@ -54,12 +49,11 @@ test("buttons partition, heal, read, add and remove, and the table shows the sid
   await board.cell("S4", 1).waitFor();
   assert.match(await board.table.getByRole("row", { name: /not a member/ }).innerText(), /^S2/);
   assert.match(await board.steps.inputValue(), /\npartition S1 S3 \| S2\nheal\nS1 reads\nS1 adds S4\n/);
-  assert.deepEqual(problems, []);
 });
 
 for (const size of [{ width: 1280, height: 720 }, PHONE]) {
   test(`the buttons for steps stay in their place below the logs at ${size.width} px`, async (t) => {
-    const { board, problems } = await openBoard(visit, t, { text: "5 servers\nS1 wins", size });
+    const { board } = await openBoard(visit, t, { text: "5 servers\nS1 wins", size });
     const buttons = ["S1", "Partition", "Back"].map((name) => board.button(name));
     const places = () => Promise.all(buttons.map((button) => button.boundingBox()));
     await board.button("S1").tap();
@@ -70,12 +64,11 @@ for (const size of [{ width: 1280, height: 720 }, PHONE]) {
       assert.deepEqual(await places(), first, step);
     }
     for (const part of [board.table, ...buttons]) await board.isInSight(part);
-    assert.deepEqual(problems, []);
   });
 }
 
 test("“Who can win?” shows crashed voters and cast votes", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t, { text: "S1: 1 crashed\nS2: 1 crashed\nS3: 1" });
+  const { page, board } = await openBoard(visit, t, { text: "S1: 1 crashed\nS2: 1 crashed\nS3: 1" });
   const votes = page.getByRole("group", { name: "Votes" });
   const marks = (row) => votes.locator("tbody tr").nth(row).getByRole("img").evaluateAll((all) => all.map((it) => it.ariaLabel));
   await page.getByRole("region", { name: "Who can win?" }).getByText(/^Nobody can win now/).waitFor();
@@ -84,17 +77,15 @@ test("“Who can win?” shows crashed voters and cast votes", async (t) => {
   await board.paste("5 servers\nS1 times out\nS2 times out\ndeliver S1 -> S3");
   await board.button("S2 can win 3 of 5").waitFor();
   assert.deepEqual(await marks(0), ["has voted for it", "has voted for another", "has voted for it", "yes", "yes"]);
-  assert.deepEqual(problems, []);
 });
 
 test("each impossible log has a red frame", async (t) => {
-  const { board, problems } = await openBoard(visit, t, { text: "A: 1 1\nB: 1 3 2\nC: 1 1\nD: 1 5 4\nE: 1 7 6" });
+  const { board } = await openBoard(visit, t, { text: "A: 1 1\nB: 1 3 2\nC: 1 1\nD: 1 5 4\nE: 1 7 6" });
   assert.deepEqual(await board.table.locator(".log-row:has(.harmed) bdi").allInnerTexts(), ["B", "D", "E"]);
-  assert.deepEqual(problems, []);
 });
 
 test("the copy begins with the verdict, and has the other answers only on request", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t);
+  const { page, board } = await openBoard(visit, t);
   const copied = await board.copy("Copy the Markdown");
   assert.match(copied.split("\n")[0], /can still be lost/);
   assert.doesNotMatch(copied, /Who can win/);
@@ -102,24 +93,21 @@ test("the copy begins with the verdict, and has the other answers only on reques
   await board.press("Copy as an answer");
   await page.getByLabel("All three answers").check();
   await page.getByRole("group", { name: "Preview" }).getByText(/Who can win/).waitFor();
-  assert.deepEqual(problems, []);
 });
 
 test("a question without logs gets five similar questions instead of an error", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t);
+  const { page, board } = await openBoard(visit, t);
   await board.logs.focus();
   await board.paste("Can a network partition cause two leaders?");
   const similar = page.getByRole("region", { name: "Similar questions" }).getByRole("button");
   await board.isInSight(similar.nth(4));
   assert.equal(await similar.count(), 5);
   assert.equal(await page.locator("main :is(.problem, .board)").count(), 0);
-  assert.deepEqual(problems, []);
 });
 
 test("pasted logs replace the board of a library entry", async (t) => {
-  const { board, problems } = await openBoard(visit, t, { address: "#question=parts" });
+  const { board } = await openBoard(visit, t, { address: "#question=parts" });
   await board.logs.press("ControlOrMeta+End");
   await board.paste("\nA: 1\nB: 1");
   await board.hasText(board.logs, "\nA: 1\nB: 1");
-  assert.deepEqual(problems, []);
 });

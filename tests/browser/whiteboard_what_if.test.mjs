@@ -1,22 +1,18 @@
 // "What if" on the whiteboard: change a rule, search for harm, and compare the run with Raft's own rule.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit, startVisit } from "./harness.mjs";
 import { eventually } from "./person.mjs";
 import { PHONE, openBoard } from "./whiteboard.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit({ permissions: ["clipboard-read", "clipboard-write"], hasTouch: true });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], hasTouch: true });
 
 /** This change does no harm, and the logs differ so much that no search ends within its budget. */
 const ENDLESS = "A: 1\nB: 1 1\nC: 1 1 1\nD: 1 2\nE: 1 2 2\nF: 1\nG: 1\nH: 1\nI: 1\ncopies to commit: 6";
 
 test("a changed rule gives a harmful run, which Raft's own rule stops", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t);
+  const { page, board } = await openBoard(visit, t);
   await board.whatIf.click();
   await board.press("Start with 3 empty servers");
   await page.getByLabel("Voters compare").selectOption("length");
@@ -48,13 +44,12 @@ test("a changed rule gives a harmful run, which Raft's own rule stops", async (t
   await board.press("Add your own steps");
   await board.addStep("S1 crashes");
   await board.verdict.waitFor({ state: "detached" });
-  assert.deepEqual([...problems, ...reader.problems], []);
 });
 
 test("a rule from the open list gives steps in sight, and a strip that fits a phone", async (t) => {
   // The controls of a touch screen are taller than those of a laptop.
   const laptop = await startVisit({ permissions: ["clipboard-read", "clipboard-write"] });
-  const { page, board, problems } = await openBoard(laptop, t, { text: "3 servers" });
+  const { page, board } = await openBoard(laptop, t, { text: "3 servers" });
   t.after(() => laptop.close());
 
   await board.press("Leave out a rule");
@@ -71,11 +66,10 @@ test("a rule from the open list gives steps in sight, and a strip that fits a ph
 
   await board.press("Play it with Raft’s rule");
   await strip.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("the keyboard changes a rule and searches, and an edit hides the result until Undo", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t, { text: "4 servers" });
+  const { page, board } = await openBoard(visit, t, { text: "4 servers" });
   await page.getByLabel("Votes to win").press("ArrowUp");
   await board.hasText(board.logs, "4 servers\nvotes to win: 2");
   await board.button("What goes wrong?").press("Enter");
@@ -91,11 +85,10 @@ test("the keyboard changes a rule and searches, and an edit hides the result unt
   await page.keyboard.press("ControlOrMeta+z");
   await board.hasText(board.steps, "");
   await board.verdict.waitFor({ state: "detached" });
-  assert.deepEqual(problems, []);
 });
 
 test("on a phone, changes combine, and a change without harm has bounds and a price", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t, { size: PHONE });
+  const { page, board } = await openBoard(visit, t, { size: PHONE });
   await board.button("Change a rule").tap();
   await board.isInSight(board.button("What goes wrong?"));
   await board.button("Start with 3 empty servers").tap();
@@ -116,11 +109,10 @@ test("on a phone, changes combine, and a change without harm has bounds and a pr
 
   await board.button("Reset the rules").tap();
   await board.hasText(board.logs, "3 servers");
-  assert.deepEqual(problems, []);
 });
 
 test("a search shows its progress, and Cancel or an edit ends its worker", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t, { text: ENDLESS });
+  const { page, board } = await openBoard(visit, t, { text: ENDLESS });
   const workers = page.workers().length;
 
   for (const end of [() => board.button("Cancel").click(), () => board.steps.fill("A crashes")]) {
@@ -131,11 +123,10 @@ test("a search shows its progress, and Cancel or an edit ends its worker", async
     await board.verdict.waitFor({ state: "detached" });
     await eventually("the worker has ended", () => page.workers().length === workers);
   }
-  assert.deepEqual(problems, []);
 });
 
 test("without workers, the page searches in slices, and gives up when its time is over", async (t) => {
-  const { page, board, problems } = await openBoard(visit, t, { text: ENDLESS });
+  const { page, board } = await openBoard(visit, t, { text: ENDLESS });
   await page.evaluate(() => delete globalThis.Worker);
   await board.press("What goes wrong?");
   await board.verdict.locator("progress[value]").waitFor();
@@ -146,5 +137,4 @@ test("without workers, the page searches in slices, and gives up when its time i
   });
   await board.verdict.getByRole("status").getByRole("heading", { name: /can.t tell/i }).waitFor();
   assert.equal(await board.steps.inputValue(), "");
-  assert.deepEqual(problems, []);
 });

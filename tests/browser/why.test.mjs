@@ -1,15 +1,11 @@
 // Questions about anything on the page. Each answer leads to the causes.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { startVisit } from "./harness.mjs";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
 import { eventually, meet } from "./person.mjs";
 
-let visit;
-before(async () => {
-  visit = await startVisit();
-});
-after(() => visit?.close());
+const visit = await sharedVisit();
 
 /** Opens a page in which the leader S1 is cut off with an entry that no other server has. */
 async function isolated(t, options) {
@@ -23,7 +19,7 @@ async function isolated(t, options) {
 const entry = (person) => person.logGrid.getByRole("button", { name: /^S1 index 2, x=1/ });
 
 test("the inspector explains why an entry is not committed, and leads to the causes and back", async (t) => {
-  const { page, person, problems } = await isolated(t);
+  const { page, person } = await isolated(t);
   await entry(person).click();
   await person.inspector.getByRole("button", { name: "Why is it not committed?" }).click();
   const { question, causes } = await person.answer();
@@ -41,11 +37,10 @@ test("the inspector explains why an entry is not committed, and leads to the cau
   await person.inspector.getByRole("heading", { name: "Entry 2 on S1", exact: true }).waitFor();
   await person.button("Close answer").click();
   assert.equal(await person.inspector.getByRole("list", { name: "Causes" }).count(), 0);
-  assert.deepEqual(problems, []);
 });
 
 test("menus, the palette, the sentence and the events have questions, too", async (t) => {
-  const { page, person, problems } = await meet(visit, t);
+  const { page, person } = await meet(visit, t);
   await person.choose(person.server("S2"), "Why is it not a candidate?", "Why?");
   const { question, causes } = await person.answer();
   assert.equal(question, "Why is S2 not a candidate?");
@@ -73,11 +68,10 @@ test("menus, the palette, the sentence and the events have questions, too", asyn
   await person.events.getByRole("button", { name: `Why? ${elected}`, exact: true }).press("Enter");
   assert.equal((await person.answer()).question, "Why is S1 the leader?");
   assert.equal(Math.floor(await person.now()), at, "the answer is about that moment");
-  assert.deepEqual(problems, []);
 });
 
 test("the page explains a former leader and an unanswered request", async (t) => {
-  const { page, person, problems } = await isolated(t);
+  const { page, person } = await isolated(t);
   await person.select("S1");
   assert.ok(!(await person.inspector.getByRole("list", { name: "Questions" }).innerText()).includes("step down"), "only matching questions are offered");
   await person.reach(1_500);
@@ -93,5 +87,4 @@ test("the page explains a former leader and an unanswered request", async (t) =>
   await page.getByRole("button", { name: /^Why put x=1 of C1: / }).click();
   await eventually("there is an answer", async () => /^Why (did|has) this request/.test((await person.answer()).question));
   await person.selectNothing();
-  assert.deepEqual(problems, []);
 });

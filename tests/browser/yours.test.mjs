@@ -6,19 +6,15 @@ import { execFileSync } from "node:child_process";
 import { cp, mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { startVisit } from "./harness.mjs";
+import { sharedVisit } from "./harness.mjs";
+import { meet } from "./person.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-/** @type {Awaited<ReturnType<typeof startVisit>>} */
-let visit;
-before(async () => {
-  visit = await startVisit({ hasTouch: true, permissions: ["clipboard-read", "clipboard-write"] });
-});
-after(() => visit?.close());
+const visit = await sharedVisit({ hasTouch: true, permissions: ["clipboard-read", "clipboard-write"] });
 
 const NAMES = ["a.log", "b.log", "c.log"];
 const recorded = (/** @type {string} */ name) => fileURLToPath(new URL(`../../observe/tests/outages/recorded-${name}/`, import.meta.url));
@@ -28,9 +24,13 @@ function logs(outage = "leader-cut-off-10s") {
   return Promise.all(NAMES.map(async (name) => ({ name, mimeType: "text/plain", buffer: await readFile(path.join(recorded(outage), name)) })));
 }
 
-/** Opens the page with the answer for these files. */
-async function explained(/** @type {Awaited<ReturnType<typeof logs>>} */ files, options = {}) {
-  const opened = await visit.open("#your-cluster", options);
+/**
+ * Opens the page with the answer for these files.
+ *
+ * @param {import("node:test").TestContext} t @param {Awaited<ReturnType<typeof logs>>} files
+ */
+async function explained(t, files, options = {}) {
+  const opened = await meet(visit, t, "#your-cluster", options);
   await field(opened.page).setInputFiles(files);
   await opened.page.getByRole("button", { name: "Copy as text" }).waitFor();
   return opened;
@@ -46,8 +46,8 @@ const field = (/** @type {Page} */ page) => page.getByLabel("Logs to explain");
 const heading = (/** @type {Page} */ page) => page.getByRole("main").getByRole("heading", { level: 2 });
 const moment = (/** @type {Page} */ page) => page.getByRole("slider");
 
-test("the focus stays in the page, and the lanes are sorted by name", async () => {
-  const { page } = await visit.open("#your-cluster");
+test("the focus stays in the page, and the lanes are sorted by name", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).press("Enter");
   await page.getByRole("button", { name: "Other logs" }).waitFor();
   await page.locator("main:focus").waitFor();
@@ -58,25 +58,22 @@ test("the focus stays in the page, and the lanes are sorted by name", async () =
   assert.deepEqual(await page.locator(".names .name").allTextContents(), ["node-a", "node-b", "node-c"]);
   await page.getByRole("button", { name: "Play this in the lab" }).click();
   await page.getByText(/takes 3\.0 s\. S1 is node-/).first().waitFor();
-  await page.close();
 });
 
-test("chosen files are explained, also compressed ones, and no byte leaves the computer", async () => {
-  const { page, problems } = await visit.open("#your-cluster");
+test("chosen files are explained, also compressed ones, and no byte leaves the computer", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
   /** @type {string[]} */
   const asked = [];
-  page.on("request", (request) => asked.push(`${request.method()} ${request.url()}`));
+  page.on("request", (/** @type {import("playwright-core").Request} */ request) => asked.push(`${request.method()} ${request.url()}`));
   const [one, two, three] = await logs("slow-disk");
   await field(page).setInputFiles([one, two, { ...three, name: "c.log.gz", buffer: gzipSync(three.buffer) }]);
   await page.getByText(/4 writes to the disk of node-c were slow\. The longest took 3\.0 s/).waitFor();
   // The page fetches only the files of the reader, whose names are fixed.
   assert.deepEqual(asked.filter((line) => !/^GET [^?]*\/readers\/[0-9a-f]{16}\/(reader\.js|raftarium-explain-js(\.js|_bg\.wasm))$/.test(line)), []);
-  assert.deepEqual(problems, []);
-  await page.close();
 });
 
-test("pasted lines are explained, and other texts are refused with their first lines", async () => {
-  const { page } = await visit.open("#your-cluster");
+test("pasted lines are explained, and other texts are refused with their first lines", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
   const [one] = await logs();
   const paste = page.getByLabel("Log lines", { exact: true });
   await paste.fill("A letter to my landlord\n<b>about the rent</b>\n");
@@ -86,11 +83,10 @@ test("pasted lines are explained, and other texts are refused with their first l
   await heading(page).filter({ hasText: "The list has 1 voter (node1)." }).waitFor();
   await paste.fill(one.buffer.toString());
   await page.getByRole("heading", { name: /no leader/i }).waitFor();
-  await page.close();
 });
 
-test("a pasted status gets the sentences of `advise`, and the way to install the program", async () => {
-  const { page, problems } = await visit.open("#your-cluster");
+test("a pasted status gets the sentences of `advise`, and the way to install the program", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
   const paste = page.getByLabel("Log lines", { exact: true });
   await paste.fill(await readFile(new URL("../../cli/tests/terminals/etcd-quota.txt", import.meta.url), "utf8"));
   await heading(page).filter({ hasText: "Writes have stopped, because etcd has raised the alarm NOSPACE." }).waitFor();
@@ -100,12 +96,10 @@ test("a pasted status gets the sentences of `advise`, and the way to install the
 
   await paste.fill("<b>a</b>.global  10.0.0.1  4648  alive  false  3  1.11.3  dc1  global\n");
   await heading(page).filter({ hasText: "<b>a</b>.global is alive, and no server is the leader." }).waitFor();
-  assert.deepEqual(problems, []);
-  await page.close();
 });
 
-test("the keyboard moves through time, and zooms", async () => {
-  const { page } = await visit.open("#your-cluster");
+test("the keyboard moves through time, and zooms", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
   await moment(page).focus();
   const text = () => moment(page).getAttribute("aria-valuetext");
@@ -114,15 +108,14 @@ test("the keyboard moves through time, and zooms", async () => {
   assert.doesNotMatch((await text()) ?? "", /no leader/);
   await page.keyboard.press("PageDown");
   assert.match((await text()) ?? "", /no leader/);
-  const width = () => page.locator(".hole").first().evaluate((hole) => hole.getBoundingClientRect().width);
+  const width = () => page.locator(".hole").first().evaluate((/** @type {Element} */ hole) => hole.getBoundingClientRect().width);
   const before = await width();
   await page.keyboard.press("-");
   assert.ok((await width()) < before, "the gap gets smaller");
-  await page.close();
 });
 
-test("the answer is still there after a look at the lab, and Back returns to the lab", async () => {
-  const { page } = await visit.open("#your-cluster");
+test("the answer is still there after a look at the lab, and Back returns to the lab", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
   await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
   await page.getByRole("button", { name: "Lab", exact: true }).click();
@@ -132,11 +125,10 @@ test("the answer is still there after a look at the lab, and Back returns to the
   await page.waitForURL(/#your-cluster$/);
   await page.goBack();
   await page.getByRole("button", { name: "Questions", exact: true }).waitFor();
-  await page.close();
 });
 
-test("people can hide the names of their servers, and see what they copy", async () => {
-  const { page } = await visit.open("#your-cluster");
+test("people can hide the names of their servers, and see what they copy", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
   await page.getByLabel("Hide names").check();
   await page.getByText(/the disk of server-3 were slow/).waitFor();
@@ -144,11 +136,10 @@ test("people can hide the names of their servers, and see what they copy", async
   assert.doesNotMatch(await page.getByRole("main").innerHTML(), /node-[abc]|127\.0\.0\.1/);
   await page.getByLabel("Hide names").uncheck();
   await page.getByText(/the disk of node-c were slow/).waitFor();
-  await page.close();
 });
 
-test("the picture has the cause on its server's lane, and the lines have names in place of ids", async () => {
-  const { page } = await explained(await logs("slow-disk"));
+test("the picture has the cause on its server's lane, and the lines have names in place of ids", async (t) => {
+  const { page } = await explained(t, await logs("slow-disk"));
   const names = await page.locator(".picture .name").allTextContents();
   const labels = await page.locator(".picture .lane").nth(names.indexOf("node-c")).locator(".cause").allTextContents();
   assert.ok(labels.includes("write of 3.0 s"), labels.join());
@@ -159,24 +150,22 @@ test("the picture has the cause on its server's lane, and the lines have names i
   const near = await page.getByRole("region", { name: "Log lines around the moment" }).innerText();
   assert.match(near, /node-[abc] became/);
   assert.doesNotMatch(near, /\b[0-9a-f]{16} became/);
-  await page.close();
 });
 
-test("the page begins with the state at the end of the logs, and opens the outage that lasts", async () => {
+test("the page begins with the state at the end of the logs, and opens the outage that lasts", async (t) => {
   const archive = fileURLToPath(new URL("../../observe/tests/outages/by-hand-4.tar.xz", import.meta.url));
   const unpack = (/** @type {string} */ name) =>
     execFileSync("tar", ["-xOf", archive, `etcd-3.5.30-old-stop-then-majority-killed/${name}`]);
-  const { page } = await explained(["db1.log", "db2.log", "db3.log"].map((name) => ({ name, mimeType: "text/plain", buffer: unpack(name) })));
+  const { page } = await explained(t, ["db1.log", "db2.log", "db3.log"].map((name) => ({ name, mimeType: "text/plain", buffer: unpack(name) })));
 
   assert.equal(await heading(page).innerText(), "At the end of the logs, the cluster has no leader.");
   const open = page.getByRole("group", { name: "Incidents" }).getByRole("button", { pressed: true });
   assert.match(await open.innerText(), /No leader since.*still lasts/s);
   await page.getByText(/2 of 3 servers don't run/).waitFor();
-  await page.close();
 });
 
-test("each incident has its own cause, and a finger chooses one", async () => {
-  const { page } = await explained(await logs(), { size: { width: 375, height: 812 } });
+test("each incident has its own cause, and a finger chooses one", async (t) => {
+  const { page } = await explained(t, await logs(), { size: { width: 375, height: 812 } });
   const incidents = page.getByRole("group", { name: "Incidents" }).getByRole("button");
   const causes = new Set();
   for (const incident of await incidents.all()) {
@@ -186,14 +175,13 @@ test("each incident has its own cause, and a finger chooses one", async () => {
     causes.add(await page.locator(".finding p:has(.sure)").first().innerText());
   }
   assert.ok(causes.size > 1, [...causes].join("\n"));
-  await page.close();
 });
 
-test("unexplained warnings are listed as text, the fatal one first", async () => {
+test("unexplained warnings are listed as text, the fatal one first", async (t) => {
   const files = await logs("slow-disk");
   const odd = line("warn", "<img src=x> is odd", 30) + line("warn", "<img src=x> is odd", 31) + line("fatal", "out of luck", 32);
   files[0].buffer = Buffer.concat([files[0].buffer, Buffer.from(odd)]);
-  const { page, problems } = await explained(files);
+  const { page } = await explained(t, files);
   assert.match(await part(page, "Not explained").getByRole("listitem").innerText(), /^Fatal\s+out of luck\s+1 line · node-a · 19:33:32/);
   const warnings = page.locator(".warnings").getByRole("listitem");
   assert.equal(await warnings.count(), 1, "the others are folded away");
@@ -203,12 +191,10 @@ test("unexplained warnings are listed as text, the fatal one first", async () =>
   const shown = await warnings.count();
   await page.getByText(/^Explained or harmless/).click();
   assert.ok((await warnings.count()) > shown);
-  assert.deepEqual(problems, []);
-  await page.close();
 });
 
-test("a step names its loss, and its commands can be copied", async () => {
-  const { page } = await explained(await logs("emptied-folder-state-new"));
+test("a step names its loss, and its commands can be copied", async (t) => {
+  const { page } = await explained(t, await logs("emptied-folder-state-new"));
   const steps = part(page, "What to do").getByRole("listitem");
   assert.equal(await steps.count(), 1, "a long plan shows its first step");
   await part(page, "What to do first").getByText(/^\d+ more steps/).click();
@@ -217,7 +203,6 @@ test("a step names its loss, and its commands can be copied", async () => {
   await step.getByRole("button", { name: /^Copy the commands/ }).click();
   await page.getByRole("status").filter({ hasText: "The commands were copied." }).first().waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await step.locator("pre").textContent());
-  await page.close();
 });
 
 test("a folder can be chosen or dropped, and its files keep their paths", async (t) => {
@@ -226,7 +211,7 @@ test("a folder can be chosen or dropped, and its files keep their paths", async 
   const [folder, empty] = ["logs", "empty"].map((name) => path.join(root, name));
   await mkdir(empty);
   for (const name of NAMES) await cp(path.join(recorded("slow-disk"), name), path.join(folder, name[0], "etcd.log"));
-  const { page, problems } = await visit.open("#your-cluster");
+  const { page } = await meet(visit, t, "#your-cluster");
   const proof = part(page, "Proved by these lines").getByText(/^c\/etcd\.log:\d+$/).first();
   await page.getByLabel("Folder to explain").setInputFiles(folder);
   await proof.waitFor();
@@ -243,33 +228,26 @@ test("a folder can be chosen or dropped, and its files keep their paths", async 
   await page.getByRole("main").getByText("The folder has no files.").waitFor();
   await drop(folder);
   await proof.waitFor();
-  assert.deepEqual(problems, []);
-  await page.close();
 });
 
-test("the lab plays the write of 3 s, without a remedy that doesn't help", async () => {
-  const { page, problems } = await explained(await logs("slow-disk"));
+test("the lab plays the write of 3 s, without a remedy that doesn't help", async (t) => {
+  const { page } = await explained(t, await logs("slow-disk"));
   await page.getByText("In the lab", { exact: true }).click();
   assert.match(await page.locator(".origins").innerText(), /S3 is node-c[^]*also tried an election timeout of 6\.0 s/);
   await page.getByRole("button", { name: "Play this in the lab" }).click();
   await page.getByRole("button", { name: /^S3/ }).first().waitFor();
   await page.getByText("A write to the disk of S3 takes 3.0 s.").first().waitFor();
   assert.equal(await heading(page).filter({ hasText: "Cluster B" }).count(), 0);
-  assert.deepEqual(problems, []);
-  await page.close();
 });
 
-test("a remedy that helps plays beside the cluster", async () => {
-  const { page, problems } = await explained(await logs());
+test("a remedy that helps plays beside the cluster", async (t) => {
+  const { page } = await explained(t, await logs());
   await page.getByRole("button", { name: "Play this in the lab" }).click();
   await page.getByText("PreVote on").waitFor();
   assert.equal(await heading(page).filter({ hasText: "Cluster B" }).count(), 1);
-  assert.deepEqual(problems, []);
-  await page.close();
 });
 
-test("there is no button for the lab without a fault", async () => {
-  const { page } = await explained(await logs("healthy-hour"));
+test("there is no button for the lab without a fault", async (t) => {
+  const { page } = await explained(t, await logs("healthy-hour"));
   assert.equal(await page.getByRole("button", { name: "Play this in the lab" }).count(), 0);
-  await page.close();
 });
