@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{
-    BRANCH_NAME_MAX, BranchError, BranchId, BranchInfo, ClientId, Command, CommandError, Op, Setup, Timed, Timeline,
-    TraceHash,
+    BRANCH_NAME_MAX, BranchError, BranchId, BranchInfo, Command, CommandError, Setup, Timed, Timeline, TraceHash,
 };
+
+use crate::fixture::put;
 
 fn ms(millis: u64) -> Instant {
     Instant::from_millis(millis)
@@ -14,10 +15,6 @@ fn ms(millis: u64) -> Instant {
 
 fn crash(server: u64) -> Command {
     Command::Crash { server: NodeId(server) }
-}
-
-fn put(client: u32, value: &str) -> Command {
-    Command::Request { client: ClientId(client), server: None, op: Op::Put { key: "x".into(), value: value.into() } }
 }
 
 fn begun() -> Timeline {

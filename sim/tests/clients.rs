@@ -4,16 +4,14 @@ use std::num::{NonZeroU32, NonZeroU64};
 use std::time::Duration;
 
 use raftarium_kit::{Part, test_in_two_parts};
-use raftarium_sim::core::{Instant, NodeId, Role};
+use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::violation_after;
 use raftarium_sim::{
     Address, Answer, Check, ClientId, Command, CommandError, KeyOutput, Op, Pace, PacketAct, PacketId, ReadBy, Record,
-    RequestStatus, Retries, Rule, Setup, Timeline, TraceEvent, View,
+    RequestStatus, Retries, Rule, Setup, Timeline, TraceEvent,
 };
 
-fn ms(number: u64) -> Duration {
-    Duration::from_millis(number)
-}
+use crate::fixture::{leader, ms};
 
 fn put(value: &str) -> Op {
     Op::Put { key: "x".into(), value: value.into() }
@@ -39,12 +37,6 @@ fn started(setup: Setup) -> Timeline {
     let mut timeline = Timeline::new(setup).unwrap();
     timeline.advance(Duration::from_secs(2));
     timeline
-}
-
-/// Returns the leader of the highest term.
-fn leader(view: &View) -> NodeId {
-    let leaders = view.servers.iter().filter(|server| server.role == Some(Role::Leader));
-    leaders.max_by_key(|server| server.term).expect("somebody leads").id
 }
 
 fn ask(timeline: &mut Timeline, client: u32, server: Option<NodeId>, op: Op) {
@@ -120,7 +112,7 @@ fn a_read_returns_the_applied_index_and_appends_no_entry_6_4() {
     told(&mut timeline);
     timeline.advance(ms(300));
     let before = timeline.view();
-    let leader = leader(&before);
+    let leader = leader(&timeline);
     let follower = NodeId(leader.0 % 5 + 1);
     for by in [ReadBy::Index, ReadBy::Lease, ReadBy::Nothing] {
         for asked in [leader, follower] {
@@ -136,7 +128,7 @@ fn a_read_returns_the_applied_index_and_appends_no_entry_6_4() {
 #[test]
 fn a_server_without_leases_refuses_lease_reads_6_4_1() {
     let mut timeline = started(Setup::default());
-    let leader = leader(&timeline.view());
+    let leader = leader(&timeline);
     ask(&mut timeline, 1, None, read(ReadBy::Lease));
     let Answer::NoLeases { .. } = told(&mut timeline) else { panic!("leases are off") };
     ask(&mut timeline, 1, Some(leader), read(ReadBy::Lease));
@@ -149,11 +141,11 @@ fn cut_off(timeline: &mut Timeline) -> NodeId {
     ask(timeline, 1, None, put("1"));
     told(timeline);
     timeline.advance(ms(200));
-    let old = leader(&timeline.view());
+    let old = leader(timeline);
     timeline.dispatch(Command::Isolate { server: old }).unwrap();
     for _ in 0..2_000 {
         timeline.advance(ms(1));
-        let new = leader(&timeline.view());
+        let new = leader(timeline);
         if new != old {
             ask(timeline, 1, Some(new), put("2"));
             assert_eq!(result(timeline), KeyOutput::Done);
@@ -222,7 +214,7 @@ fn with_leases(seed: u64, ppm: i32) -> Timeline {
     (setup.raft.leader_stickiness, setup.raft.leases) = (true, true);
     setup.raft.clock_drift_ppm_max = 100_000;
     let mut timeline = started(setup);
-    let leader = leader(&timeline.view());
+    let leader = leader(&timeline);
     for server in (1..=5).map(NodeId) {
         let drift_ppm = if server == leader { -ppm } else { ppm };
         timeline.dispatch(Command::SetClock { server, drift_ppm }).unwrap();
@@ -273,7 +265,7 @@ fn impatient(seed: u64, retries: Retries) -> (Timeline, usize) {
         }
         timeline.advance(ms(100));
         if round % 10 == 5 {
-            let server = leader(&timeline.view());
+            let server = leader(&timeline);
             timeline.dispatch(Command::Crash { server }).unwrap();
             timeline.advance(ms(400));
             timeline.dispatch(Command::Restart { server }).unwrap();
@@ -309,7 +301,7 @@ fn without_a_session_a_retried_request_may_be_applied_twice_6_3() {
 #[test]
 fn the_linearizability_check_counts_undecided_keys() {
     let mut timeline = started(Setup { request_timeout: Duration::from_micros(1), ..Setup::default() });
-    let alone = leader(&timeline.view());
+    let alone = leader(&timeline);
     timeline.dispatch(Command::Isolate { server: alone }).unwrap();
     for by in 1..=70 {
         ask(&mut timeline, 1, Some(alone), increment(by));
@@ -335,7 +327,7 @@ fn duplicated_refusals_do_not_multiply_retries() {
 #[test]
 fn each_client_has_its_own_retry_policy() {
     let mut timeline = started(Setup { request_timeout: ms(300), ..Setup::default() });
-    let server = leader(&timeline.view());
+    let server = leader(&timeline);
     for (client, retries) in [(1, Retries::Plain), (2, Retries::Session)] {
         timeline.dispatch(Command::SetRetries { client: ClientId(client), retries }).unwrap();
     }
@@ -385,7 +377,7 @@ fn a_closed_loop_client_waits_for_each_answer() {
 #[test]
 fn an_open_loop_client_sends_requests_on_schedule() {
     let mut timeline = started(Setup { retries: Retries::Session, ..Setup::default() });
-    let cut = leader(&timeline.view());
+    let cut = leader(&timeline);
     timeline.dispatch(Command::Isolate { server: cut }).unwrap();
     timeline.dispatch(asks(Pace::Every(ms(1)))).unwrap();
     timeline.advance(ms(10));
@@ -458,7 +450,7 @@ fn hold_answer(timeline: &mut Timeline, server: NodeId) -> PacketId {
 #[test]
 fn a_refusal_of_an_earlier_attempt_does_not_end_a_request() {
     let mut timeline = started(Setup { retries: Retries::Session, ..Setup::default() });
-    let old = leader(&timeline.view());
+    let old = leader(&timeline);
     let new = NodeId(old.0 % 5 + 1);
     ask(&mut timeline, 1, Some(old), put("1"));
     timeline.dispatch(Command::GiveUp { client: ClientId(1) }).expect("it waits");
@@ -467,7 +459,7 @@ fn a_refusal_of_an_earlier_attempt_does_not_end_a_request() {
     let opened = hold_answer(&mut timeline, old);
     timeline.dispatch(Command::Transfer { server: old, to: new }).expect("it leads");
     timeline.advance(ms(500));
-    assert_eq!(leader(&timeline.view()), new);
+    assert_eq!(leader(&timeline), new);
     for packet in [opened, refusal] {
         timeline.dispatch(Command::Packet { packet, act: PacketAct::Deliver }).expect("it is held");
         timeline.advance(ms(1));

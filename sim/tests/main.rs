@@ -10,6 +10,7 @@ mod decision;
 mod episodes;
 mod faults;
 mod figure;
+mod fixture;
 mod format;
 mod late;
 mod membership;

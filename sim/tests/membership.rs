@@ -1,34 +1,15 @@
 //! Changes of the membership and of the leader.
 
 use std::num::NonZeroU32;
-use std::time::Duration;
 
 use raftarium_sim::core::{Change, LogIndex, NodeId, Role, Settings, Transition};
-use raftarium_sim::{
-    ClientId, Command, CommandError, HostSettings, Op, RequestStatus, SERVERS_MAX, ServerView, Setup, Timeline,
-};
+use raftarium_sim::{ClientId, Command, CommandError, HostSettings, Op, RequestStatus, SERVERS_MAX, Setup, Timeline};
 
-const MS: fn(u64) -> Duration = Duration::from_millis;
-
-fn settled(setup: Setup) -> Timeline {
-    let mut timeline = Timeline::new(setup).expect("the setup is valid");
-    timeline.advance(MS(1_000));
-    timeline
-}
-
-fn leader(timeline: &Timeline) -> NodeId {
-    let servers = timeline.view().servers;
-    let leaders = servers.iter().filter(|server| server.role == Some(Role::Leader));
-    leaders.max_by_key(|server| server.term).expect("a leader").id
-}
-
-fn server(timeline: &Timeline, id: NodeId) -> ServerView {
-    timeline.view().servers.into_iter().find(|server| server.id == id).expect("it exists")
-}
+use crate::fixture::{leader, ms, server, settled};
 
 fn act(timeline: &mut Timeline, command: Command) {
     timeline.dispatch(command.clone()).unwrap_or_else(|error| panic!("{command:?}: {error}"));
-    timeline.advance(MS(500));
+    timeline.advance(ms(500));
 }
 
 fn put(timeline: &mut Timeline, value: &str) {
@@ -75,7 +56,7 @@ fn a_new_server_replaces_a_failed_voter() {
     act(&mut timeline, Command::Crash { server: lost });
     act(&mut timeline, Command::AddServer);
     change(&mut timeline, &[Change::AddVoter(NodeId(6)), Change::Remove(lost)]);
-    timeline.advance(MS(1_000));
+    timeline.advance(ms(1_000));
     assert_eq!(server(&timeline, NodeId(6)).state[0].value, "1");
     let members = server(&timeline, leader(&timeline)).log.into_iter().rev().find_map(|entry| entry.membership);
     let members = members.expect("it was changed");
@@ -149,7 +130,7 @@ fn a_server_that_forgets_its_leader_votes_at_once() {
             timeline.dispatch(Command::ForgetLeader { server: other }).expect("it runs");
         }
         timeline.dispatch(Command::TimeOut { server: one }).expect("a voter");
-        timeline.advance(MS(90));
+        timeline.advance(ms(90));
         assert_eq!(leader(&timeline), expected, "{forgets}");
     }
 }

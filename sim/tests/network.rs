@@ -4,32 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU64;
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, NodeId, Role};
+use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{
     Address, Answer, ClientId, Command, LinkSettings, LossReason, Op, PacketAct, PacketClass, PacketId, PacketKind,
     PacketView, Setup, Spread, Timeline, TraceEvent,
 };
 
-const MS: fn(u64) -> Duration = Duration::from_millis;
-
-fn after(setup: Setup, millis: u64) -> Timeline {
-    let mut timeline = Timeline::new(setup).expect("the setup is valid");
-    timeline.seek(Instant::from_millis(millis));
-    timeline
-}
+use crate::fixture::{after, count, leader, ms};
 
 fn with_link(choose: impl FnOnce(&mut LinkSettings)) -> Setup {
     let mut setup = Setup::default();
     choose(&mut setup.link);
     setup
-}
-
-fn leader(timeline: &Timeline) -> NodeId {
-    timeline.view().servers.iter().find(|server| server.role == Some(Role::Leader)).expect("a leader").id
-}
-
-fn count(timeline: &Timeline, wanted: impl Fn(&TraceEvent) -> bool) -> usize {
-    timeline.records().iter().filter(|record| wanted(&record.what)).count()
 }
 
 fn sent(what: &TraceEvent) -> bool {
@@ -78,15 +64,15 @@ fn arrival(timeline: &Timeline, wanted: PacketId) -> Option<Instant> {
 fn a_long_tail_delays_only_a_few_packets() {
     // Every packet may overtake, so none waits for an earlier one.
     let tail = |link: &mut LinkSettings| {
-        (link.latency_max, link.spread, link.overtaking_ppm) = (MS(808), Spread::LongTail, 1_000_000);
+        (link.latency_max, link.spread, link.overtaking_ppm) = (ms(808), Spread::LongTail, 1_000_000);
     };
     let timeline = after(with_link(tail), 60_000);
     let mut took: Vec<_> = journeys(&timeline).into_values().flatten().map(|(_, took)| took).collect();
     took.sort();
     assert!(took.len() > 1_000);
-    assert!(took[0] >= MS(8) && *took.last().expect("many") <= MS(808), "within what the link says");
-    assert!(took[took.len() * 45 / 100] < MS(58), "half of them in the first sixteenth: {:?}", took[took.len() / 2]);
-    assert!(*took.last().expect("many") > MS(500), "some are slow");
+    assert!(took[0] >= ms(8) && *took.last().expect("many") <= ms(808), "within what the link says");
+    assert!(took[took.len() * 45 / 100] < ms(58), "half of them in the first sixteenth: {:?}", took[took.len() / 2]);
+    assert!(*took.last().expect("many") > ms(500), "some are slow");
 }
 
 #[test]
@@ -102,7 +88,7 @@ fn duplicates_occur_at_the_configured_rate() {
 #[test]
 fn packets_overtake_only_if_the_link_allows_overtaking() {
     for (overtaking_ppm, expected) in [(0, false), (300_000, true)] {
-        let wide = |link: &mut LinkSettings| (link.latency_max, link.overtaking_ppm) = (MS(120), overtaking_ppm);
+        let wide = |link: &mut LinkSettings| (link.latency_max, link.overtaking_ppm) = (ms(120), overtaking_ppm);
         let timeline = after(with_link(wide), 30_000);
         let in_order = |arrived: &Vec<(PacketId, Duration)>| arrived.is_sorted_by_key(|(packet, _)| *packet);
         assert_eq!(!journeys(&timeline).values().all(in_order), expected, "{overtaking_ppm}");
@@ -115,7 +101,7 @@ fn a_slow_link_queues_packets_and_drops_the_excess() {
     let narrow = |link: &mut LinkSettings| link.bytes_per_second = NonZeroU64::new(2_000);
     let timeline = after(with_link(narrow), 10_000);
     let took = journeys(&timeline).into_values().flatten().map(|(_, took)| took);
-    assert!(took.max().expect("some") > MS(30), "a packet of 40 bytes and more takes 20 ms to leave");
+    assert!(took.max().expect("some") > ms(30), "a packet of 40 bytes and more takes 20 ms to leave");
     assert_eq!(count(&timeline, |what| matches!(what, TraceEvent::Lost { .. })), 0);
 
     let full = |link: &mut LinkSettings| {
@@ -131,7 +117,7 @@ fn a_clogged_link_holds_all_packets_and_loses_none() {
     let from = leader(&timeline);
     let to = NodeId(from.0 % 5 + 1);
     timeline.dispatch(Command::Clog { from, to, both: false }).expect("a link");
-    timeline.advance(MS(140));
+    timeline.advance(ms(140));
     let view = timeline.view();
     let on_it = |packet: &&PacketView| (packet.from, packet.to) == (from.into(), to.into());
     let waiting: Vec<_> = view.packets.iter().filter(on_it).map(|packet| packet.id).collect();
@@ -140,7 +126,7 @@ fn a_clogged_link_holds_all_packets_and_loses_none() {
     assert!(waiting.iter().all(|&packet| arrival(&timeline, packet).is_none()));
 
     timeline.dispatch(Command::Unclog { from, to, both: false }).expect("a link");
-    timeline.advance(MS(40));
+    timeline.advance(ms(40));
     let arrivals: Vec<_> = waiting.iter().map(|&packet| arrival(&timeline, packet)).collect();
     assert!(arrivals.iter().all(Option::is_some) && arrivals.is_sorted(), "all arrive, in order: {arrivals:?}");
     assert_eq!(timeline.view().links, []);
@@ -154,7 +140,7 @@ fn a_filter_drops_only_the_selected_packet_classes() {
     let classes = vec![PacketClass::Heartbeat];
     timeline.dispatch(Command::Filter { from, to, both: true, classes: classes.clone() }).expect("a link");
     let began = timeline.records().len();
-    timeline.advance(MS(100));
+    timeline.advance(ms(100));
     assert_eq!(timeline.view().links[0].filtered, classes);
     let lost: Vec<_> = timeline.records()[began..]
         .iter()
@@ -184,41 +170,41 @@ fn a_user_can_drop_copy_hold_delay_or_deliver_a_packet() {
     act(&mut timeline, packet.id, PacketAct::Drop);
     let refused = timeline.dispatch(Command::Packet { packet: packet.id, act: PacketAct::Deliver });
     assert!(refused.is_err(), "it is lost");
-    timeline.advance(MS(100));
+    timeline.advance(ms(100));
     assert_eq!(arrival(&timeline, packet.id), None);
 
     let mut timeline = start.clone();
     act(&mut timeline, packet.id, PacketAct::Double);
-    timeline.advance(MS(100));
+    timeline.advance(ms(100));
     let copies = count(&timeline, |what| matches!(what, TraceEvent::Doubled { packet: of, .. } if *of == packet.id));
     assert_eq!((copies, arrival(&timeline, packet.id)), (1, Some(packet.arrives)));
 
     let mut timeline = start.clone();
-    act(&mut timeline, packet.id, PacketAct::Delay(MS(30)));
-    timeline.advance(MS(100));
-    assert_eq!(arrival(&timeline, packet.id), Some(packet.arrives + MS(30)));
+    act(&mut timeline, packet.id, PacketAct::Delay(ms(30)));
+    timeline.advance(ms(100));
+    assert_eq!(arrival(&timeline, packet.id), Some(packet.arrives + ms(30)));
 
     let mut timeline = start.clone();
     act(&mut timeline, packet.id, PacketAct::Deliver);
     let at = timeline.now();
-    timeline.advance(MS(100));
+    timeline.advance(ms(100));
     assert_eq!(arrival(&timeline, packet.id), Some(at));
 
     let mut timeline = start;
     act(&mut timeline, packet.id, PacketAct::Hold);
     let (held, since) = (timeline.clone(), timeline.now());
-    timeline.advance(MS(500));
+    timeline.advance(ms(500));
     assert_eq!(arrival(&timeline, packet.id), None);
     act(&mut timeline, packet.id, PacketAct::Release);
     let stood = timeline.now().since(since);
-    timeline.advance(MS(100));
+    timeline.advance(ms(100));
     let arrived = arrival(&timeline, packet.id).expect("it moves on");
     assert!(arrived >= packet.arrives + stood, "{arrived}");
 
     let mut timeline = held;
     act(&mut timeline, packet.id, PacketAct::Double);
     act(&mut timeline, packet.id, PacketAct::Deliver);
-    timeline.advance(MS(500));
+    timeline.advance(ms(500));
     assert_eq!(timeline.view().packets.iter().filter(|other| other.held.is_some()).count(), 1, "the copy stands still");
 }
 
@@ -239,15 +225,15 @@ fn a_server_in_two_groups_connects_to_both() {
 fn a_client_ignores_duplicated_answers() {
     let mut setup = with_link(|link| link.duplicate_ppm = 1_000_000);
     setup.servers = 1;
-    (setup.raft.election_timeout_min, setup.raft.election_timeout_max) = (MS(5_000), MS(5_000));
+    (setup.raft.election_timeout_min, setup.raft.election_timeout_max) = (ms(5_000), ms(5_000));
     let mut timeline = after(setup, 10);
     let op = Op::Put { key: "x".into(), value: "1".into() };
     timeline.dispatch(Command::Request { client: ClientId(1), server: None, op }).expect("the client is free");
-    timeline.advance(MS(2_000));
+    timeline.advance(ms(2_000));
     let asked = count(&timeline, |what| matches!(what, TraceEvent::Sent { from: Address::Client(_), .. }));
     // A round takes at least 16 ms.
     assert!((10..=125).contains(&asked), "{asked}");
-    timeline.advance(MS(5_000));
+    timeline.advance(ms(5_000));
     let answered = |what: &TraceEvent| matches!(what, TraceEvent::Answered { answer: Answer::Committed { .. }, .. });
     assert!(count(&timeline, answered) > 0, "it is answered as soon as somebody leads");
 }
@@ -257,7 +243,7 @@ fn a_client_ignores_duplicated_answers() {
 fn a_message_that_was_sent_into_a_cut_never_arrives() {
     let mut timeline = after(Setup { late_copies_ppm: 1_000_000, ..Setup::default() }, 2_000);
     timeline.dispatch(Command::Isolate { server: NodeId(2) }).expect("S2 exists");
-    timeline.advance(MS(5_000));
+    timeline.advance(ms(5_000));
     let (mut cut, mut copied) = (BTreeSet::new(), 0);
     for record in timeline.records() {
         if let TraceEvent::Lost { packet, reason: LossReason::Cut } = &record.what {

@@ -7,15 +7,12 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::scenario::{Raft, World};
 use raftarium_sim::share::{LINK_MAX, TEXT_MAX};
 use raftarium_sim::swarm::{self, Profile};
-use raftarium_sim::{ClientId, Command, Op, PacketAct, PacketId, Run, Setup, ShareError, Shared, Timed};
+use raftarium_sim::{Command, PacketAct, PacketId, Run, Setup, ShareError, Shared, Timed};
+
+use crate::fixture::put;
 
 fn timed(us: u64, command: Command) -> Timed {
     Timed { at: Instant::from_micros(us), command }
-}
-
-fn put(client: u32, value: &str) -> Command {
-    let op = Op::Put { key: "x".into(), value: value.into() };
-    Command::Request { client: ClientId(client), server: None, op }
 }
 
 /// Returns a run with typical actions of a user on the page.

@@ -11,16 +11,14 @@ use raftarium_sim::{
 };
 use serde_json::{Value, json};
 
-const END: Instant = Instant::from_millis(2_000);
+use crate::fixture::put;
 
-fn put(value: &str) -> Command {
-    Command::Request { client: ClientId(1), server: None, op: Op::Put { key: "x".into(), value: value.into() } }
-}
+const END: Instant = Instant::from_millis(2_000);
 
 /// Returns a run with a write, the crash of the leader, and a read.
 fn run(value: &str) -> Run {
     let get = Command::Request { client: ClientId(2), server: None, op: Op::Get { key: "x".into() } };
-    let commands = [(500, put(value)), (800, Command::Crash { server: NodeId(1) }), (1_500, get)];
+    let commands = [(500, put(1, value)), (800, Command::Crash { server: NodeId(1) }), (1_500, get)];
     let commands = commands.map(|(at, command)| Timed { at: Instant::from_millis(at), command });
     Run { setup: Setup::default(), commands: commands.into() }
 }
@@ -76,7 +74,7 @@ fn other_elections_and_answers_are_different() {
 fn later_commands_and_mere_records_change_no_check() {
     let mut stored = played(run("1"), END);
     stored.shared.run.commands.insert(0, Timed { at: Instant::from_millis(100), command: Command::HealAll });
-    stored.shared.run.commands.push(Timed { at: END + Duration::from_micros(1), command: put("2") });
+    stored.shared.run.commands.push(Timed { at: END + Duration::from_micros(1), command: put(1, "2") });
     assert_eq!(stored.compare(RUN_END).expect("a valid run").likeness, Likeness::Same);
 }
 
@@ -119,9 +117,9 @@ fn a_timeline_knows_the_check_of_each_branch_without_a_replay() {
     timeline.seek(END);
     timeline.seek(Instant::from_millis(400));
     assert_eq!(timeline.check().map(RunCheck::until), Some(END), "looking back removes nothing");
-    timeline.schedule(Instant::from_millis(900), put("1")).expect("a valid command");
+    timeline.schedule(Instant::from_millis(900), put(1, "1")).expect("a valid command");
     assert_eq!(timeline.check().map(RunCheck::until), Some(Instant::from_micros(899_999)));
-    timeline.dispatch(put("2")).expect("a valid command");
+    timeline.dispatch(put(1, "2")).expect("a valid command");
     timeline.advance(Duration::from_millis(700));
     for branch in [0, 1, 2].map(BranchId) {
         let check = timeline.check_of(branch).expect("it exists");

@@ -3,21 +3,15 @@
 use std::num::NonZeroU64;
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, NodeId, Role, Settings};
+use raftarium_sim::core::{Instant, NodeId, Settings};
 use raftarium_sim::story::{sentence, sentence_in};
 use raftarium_sim::{ClientId, Command, DiskSettings, LinkSettings, Op, PacketClass, Setup, Timeline};
 
+use crate::fixture::{after, leader};
+
 /// Returns a run of `servers` after a second, when there is a leader.
 fn settled(servers: u32) -> Timeline {
-    let mut timeline = Timeline::new(Setup { servers, ..Setup::default() }).expect("the default setup is valid");
-    timeline.seek(Instant::from_millis(1_000));
-    timeline
-}
-
-fn leader(timeline: &Timeline) -> Option<NodeId> {
-    let view = timeline.view();
-    let leading = view.servers.iter().filter(|server| server.role == Some(Role::Leader));
-    leading.max_by_key(|server| server.term).map(|server| server.id)
+    after(Setup { servers, ..Setup::default() }, 1_000)
 }
 
 /// Returns a run with all settings that protect a leader. The leader is isolated, and misses so many entries that it
@@ -29,14 +23,14 @@ fn eventful() -> Timeline {
     let put = |timeline: &mut Timeline, count: u64| {
         for value in 1..=count {
             let op = Op::Put { key: "x".into(), value: value.to_string() };
-            let server = leader(timeline);
+            let server = timeline.world().leader();
             timeline.dispatch(Command::Request { client: ClientId(1), server, op }).expect("the client is free");
             timeline.advance(Duration::from_millis(500));
         }
     };
     timeline.seek(Instant::from_millis(1_000));
     put(&mut timeline, 2);
-    let old: NodeId = leader(&timeline).expect("a leader after a second");
+    let old: NodeId = leader(&timeline);
     timeline.dispatch(Command::Partition { groups: vec![vec![old]] }).expect("two groups");
     timeline.advance(Duration::from_secs(2));
     put(&mut timeline, 6);

@@ -3,14 +3,12 @@
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::{ClientId, Command, CommandError, Op, RUN_END, Setup, Timeline, TraceEvent};
+use raftarium_sim::{Command, CommandError, RUN_END, Setup, Timeline, TraceEvent};
+
+use crate::fixture::put;
 
 fn ms(millis: u64) -> Instant {
     Instant::from_millis(millis)
-}
-
-fn put(client: u32, value: &str) -> Command {
-    Command::Request { client: ClientId(client), server: None, op: Op::Put { key: "x".into(), value: value.into() } }
 }
 
 /// Returns a run with requests and faults.

@@ -18,19 +18,15 @@ use raftarium_sim::core::{
 use raftarium_sim::swarm::{self, Profile};
 use raftarium_sim::why::{Asks, CAUSES_MAX, Explanation, Question, Thing, questions, why};
 use raftarium_sim::{
-    BUDGET_MIN, ClientId, Command, DiskSettings, LinkSettings, Op, PacketAct, PacketClass, RequestId, Run, ServerView,
-    Setup, Timeline, TraceEvent, View,
+    BUDGET_MIN, ClientId, Command, DiskSettings, LinkSettings, Op, PacketAct, PacketClass, RequestId, Run, Setup,
+    Timeline, TraceEvent, View,
 };
 
-const fn ms(millis: u64) -> Duration {
-    Duration::from_millis(millis)
-}
+use crate::fixture::{act, after, leader, ms, server};
 
 /// Returns a run of `servers` after a second, when there is a leader.
 fn settled(servers: u32, raft: Settings) -> Timeline {
-    let mut timeline = Timeline::new(Setup { servers, raft, ..Setup::default() }).expect("the setup is valid");
-    timeline.seek(Instant::from_millis(1_000));
-    timeline
+    after(Setup { servers, raft, ..Setup::default() }, 1_000)
 }
 
 /// Returns settings without the features that protect a leader.
@@ -38,23 +34,9 @@ fn plain() -> Settings {
     Settings { pre_vote: false, check_quorum: false, leader_stickiness: false, ..Settings::default() }
 }
 
-fn act(timeline: &mut Timeline, command: Command) {
-    timeline.dispatch(command.clone()).unwrap_or_else(|error| panic!("{command:?}: {error}"));
-}
-
-fn leader(timeline: &Timeline) -> NodeId {
-    let view = timeline.view();
-    let leading = view.servers.iter().filter(|server| server.role == Some(Role::Leader));
-    leading.max_by_key(|server| server.term).expect("somebody leads").id
-}
-
 fn others(timeline: &Timeline) -> Vec<NodeId> {
     let leads = leader(timeline);
     timeline.view().servers.iter().map(|server| server.id).filter(|id| *id != leads).collect()
-}
-
-fn server(timeline: &Timeline, id: NodeId) -> ServerView {
-    timeline.view().servers.into_iter().find(|server| server.id == id).expect("it exists")
 }
 
 fn put(timeline: &mut Timeline, server: NodeId, value: &str) {

@@ -2,24 +2,16 @@
 
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, NodeId, Role};
+use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{
     Address, Answer, ClientId, Command, KeyOutput, LinkSettings, LossReason, Op, RequestStatus, Setup, Timeline,
-    TraceEvent, View,
+    TraceEvent,
 };
+
+use crate::fixture::{after, leader};
 
 fn timeline(setup: Setup) -> Timeline {
     Timeline::new(setup).unwrap()
-}
-
-fn after(setup: Setup, millis: u64) -> Timeline {
-    let mut timeline = timeline(setup);
-    timeline.seek(Instant::from_millis(millis));
-    timeline
-}
-
-fn leader(view: &View) -> NodeId {
-    view.servers.iter().find(|server| server.role == Some(Role::Leader)).expect("a leader").id
 }
 
 fn put(client: u32, server: Option<NodeId>) -> Command {
@@ -34,7 +26,7 @@ fn losses(timeline: &Timeline, wanted: LossReason) -> usize {
 #[test]
 fn a_cut_loses_all_messages_in_one_direction() {
     let mut timeline = after(Setup { servers: 2, ..Setup::default() }, 2_000);
-    let from = leader(&timeline.view());
+    let from = leader(&timeline);
     let to = NodeId(3 - from.0);
     while timeline.view().packets.iter().all(|packet| packet.from != Address::Server(from)) {
         timeline.step_forward();
@@ -72,7 +64,7 @@ fn a_client_finds_the_leader_by_itself() {
     timeline.advance(Duration::from_secs(1));
     let request = timeline.view().requests.remove(0);
     assert!(matches!(request.status, RequestStatus::Answered { answer: Answer::Committed { .. }, .. }));
-    assert_eq!(request.server, leader(&timeline.view()));
+    assert_eq!(request.server, leader(&timeline));
 
     timeline.dispatch(Command::Crash { server: request.server }).unwrap();
     timeline.dispatch(put(1, None)).unwrap();
@@ -84,7 +76,7 @@ fn a_client_finds_the_leader_by_itself() {
 #[test]
 fn a_request_to_a_chosen_server_follows_no_redirect() {
     let mut timeline = after(Setup::default(), 2_000);
-    let leader = leader(&timeline.view());
+    let leader = leader(&timeline);
     let follower = NodeId(leader.0 % 5 + 1);
     let down = NodeId(follower.0 % 5 + 1);
     timeline.dispatch(Command::Crash { server: down }).unwrap();
@@ -104,7 +96,7 @@ fn a_request_to_a_chosen_server_follows_no_redirect() {
 fn a_request_may_still_get_an_answer_after_its_timeout() {
     let setup = Setup { request_timeout: Duration::from_millis(500), ..Setup::default() };
     let mut timeline = after(setup, 2_000);
-    let old = leader(&timeline.view());
+    let old = leader(&timeline);
     timeline.dispatch(Command::Partition { groups: vec![vec![old]] }).unwrap();
     timeline.dispatch(put(1, Some(old))).unwrap();
     timeline.advance(Duration::from_secs(2));
@@ -145,7 +137,7 @@ fn a_world_without_running_servers_has_no_events() {
         timeline.dispatch(Command::Restart { server }).unwrap();
     }
     timeline.advance(Duration::from_secs(2));
-    leader(&timeline.view());
+    leader(&timeline);
 }
 
 #[test]
@@ -153,7 +145,7 @@ fn a_follower_answers_the_requests_that_it_forwards() {
     let mut setup = Setup { servers: 3, ..Setup::default() };
     setup.raft.forward_proposals = true;
     let mut timeline = after(setup.clone(), 1_000);
-    let leader = leader(&timeline.view());
+    let leader = leader(&timeline);
     let follower = NodeId(leader.0 % 3 + 1);
     let get = Command::Request { client: ClientId(1), server: Some(follower), op: Op::Get { key: "x".into() } };
     for (command, expected) in
@@ -179,7 +171,7 @@ fn a_follower_answers_the_requests_that_it_forwards() {
 #[test]
 fn a_view_shows_the_last_contact_with_each_follower() {
     let mut timeline = after(Setup { servers: 3, ..Setup::default() }, 1_000);
-    let leader = leader(&timeline.view());
+    let leader = leader(&timeline);
     let silent = NodeId(leader.0 % 3 + 1);
     timeline.dispatch(Command::Cut { from: silent, to: leader, both: false }).unwrap();
     let cut = timeline.now();

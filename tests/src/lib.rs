@@ -1,5 +1,8 @@
 //! Helpers for the tests that need several crates, and the doctests of the manuals.
 
+use std::fs;
+use std::path::{Path, PathBuf};
+
 use raftarium_sim::core::{NodeId, Role};
 use raftarium_sim::{ClientId, Command, Op, ServerView, Timeline, View};
 
@@ -17,6 +20,41 @@ mod manuals {
     mod rust {}
     #[doc = include_str!("../../host/README.md")]
     mod host_readme {}
+}
+
+/// Returns the path of a file or folder, given from the root of the repository.
+#[must_use]
+pub fn in_repository(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
+}
+
+/// Returns the text of a file in the folder `static`.
+///
+/// # Panics
+///
+/// If the file is missing.
+#[must_use]
+pub fn read_static(path: &str) -> String {
+    fs::read_to_string(in_repository("static").join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+/// Returns the names and the texts of the numbered files in a folder of `static`, in order. A name has no extension.
+///
+/// # Panics
+///
+/// If the folder is missing.
+#[must_use]
+pub fn numbered_files(folder: &str) -> Vec<(String, String)> {
+    let mut files = Vec::new();
+    for file in fs::read_dir(in_repository("static").join(folder)).expect("a folder") {
+        let path = file.expect("a file").path();
+        let name = path.file_stem().expect("a name").to_string_lossy();
+        if name.starts_with(|first: char| first.is_ascii_digit()) {
+            files.push((name.into_owned(), fs::read_to_string(&path).expect("a text")));
+        }
+    }
+    files.sort();
+    files
 }
 
 /// Puts `key` through `server`; without one, the client looks for the leader.

@@ -1,20 +1,13 @@
 //! The tour, the lessons of the course and the exercises of the exam.
 
-use std::fs;
-use std::path::PathBuf;
-
 use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question, Scene, markup};
 use raftarium_sim::scenario::{Group, Scenario};
+use raftarium_tests::{numbered_files, read_static};
 use serde_json::Value;
-
-fn folder() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../static/lessons")
-}
 
 /// Reads a JSON file in the folder `static`.
 pub(crate) fn static_json(name: &str) -> Value {
-    let text = fs::read_to_string(folder().join("..").join(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
-    serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"))
+    serde_json::from_str(&read_static(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
 /// Returns the English tour and then all lessons, in the order in which a beginner reads them.
@@ -51,16 +44,11 @@ pub(crate) fn scenes(text: &str) -> Vec<Scene> {
 
 /// Returns the name and the content of each lesson.
 pub(crate) fn lessons() -> Vec<(String, String, Scenario)> {
-    let files = fs::read_dir(folder()).expect("the folder of the lessons").map(|file| file.expect("a file").path());
-    let mut files: Vec<PathBuf> = files.filter(|path| !path.ends_with("README.md")).collect();
-    files.sort();
-    let read = |path: PathBuf| {
-        let name = path.file_name().expect("a file").to_string_lossy().into_owned();
-        let text = fs::read_to_string(&path).expect("text");
+    let read = |(name, text): (String, String)| {
         let scenario = Scenario::from_json(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         (name, text, scenario)
     };
-    files.into_iter().map(read).collect()
+    numbered_files("lessons").into_iter().map(read).collect()
 }
 
 /// Every statement of a beat is an expectation of its step, and every answer has its own expectations.

@@ -1,19 +1,16 @@
 //! The moments at which a bad outcome became likely. `raftarium when` finds them.
 
-use std::fs;
-use std::path::PathBuf;
-
 use raftarium_sim::core::NodeId;
 use raftarium_sim::scenario::Scenario;
 use raftarium_sim::swarm::hindsight::{Hindsight, Outcome};
 use raftarium_sim::{Command, Driver, RUN_END, Rule, TraceEvent, Trial};
+use raftarium_tests::read_static;
 
 /// The number of futures of each moment.
 const FUTURES: u64 = 50;
 
 fn trial(name: &str) -> Trial {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../static/scenarios").join(name);
-    Scenario::from_json(&fs::read_to_string(path).expect("a file")).expect("a scenario").trial().expect("it starts")
+    Scenario::from_json(&read_static(&format!("scenarios/{name}"))).expect("a scenario").trial().expect("it starts")
 }
 
 /// Checks that the last command of this kind before the outcome made the outcome more likely, by at least this number of

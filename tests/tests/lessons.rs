@@ -1,22 +1,10 @@
 //! Every scenario and every mistake as a lesson, as the page tells it in beats.
 
-use std::fs;
-use std::path::PathBuf;
-
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::{Beat, Lesson, LessonKind};
 use raftarium_sim::share::trace;
 use raftarium_sim::{Record, Timeline};
-
-/// Returns the names and texts of the files in a folder of `static`, without the index.
-fn files(folder: &str) -> Vec<(String, String)> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../static").join(folder);
-    let files = fs::read_dir(folder).expect("the folder").map(|file| file.expect("a file").path());
-    let name = |path: &PathBuf| path.file_name().expect("a file").to_string_lossy().into_owned();
-    let mut files: Vec<PathBuf> = files.filter(|path| name(path).starts_with(|c: char| c.is_ascii_digit())).collect();
-    files.sort();
-    files.iter().map(|path| (name(path), fs::read_to_string(path).expect("text"))).collect()
-}
+use raftarium_tests::{numbered_files, read_static};
 
 fn read(name: &str, text: &str) -> Lesson {
     Lesson::read(text).unwrap_or_else(|error| panic!("{name}: {error}"))
@@ -46,7 +34,7 @@ fn doubtful(lesson: &Lesson) -> Vec<&str> {
 
 #[test]
 fn every_scenario_meets_all_its_expectations() {
-    for (name, text) in files("scenarios") {
+    for (name, text) in numbered_files("scenarios") {
         let lesson = read(&name, &text);
         assert_eq!(lesson.kind, LessonKind::Scenario, "{name}");
         assert!(lesson.outcome.as_ref().is_some_and(|outcome| outcome.expected), "{name}: {:?}", lesson.outcome);
@@ -62,7 +50,7 @@ fn every_scenario_meets_all_its_expectations() {
 
 #[test]
 fn every_mistake_lesson_fails_only_with_its_mistake() {
-    for (name, text) in files("mistakes") {
+    for (name, text) in numbered_files("mistakes") {
         let lesson = read(&name, &text);
         assert_eq!(lesson.kind, LessonKind::Mistake, "{name}");
         let outcome = lesson.outcome.as_ref().expect("something is found");
@@ -79,7 +67,7 @@ fn every_mistake_lesson_fails_only_with_its_mistake() {
 
 #[test]
 fn the_run_of_a_lesson_breaks_the_described_rule() {
-    for (name, text) in files("mistakes") {
+    for (name, text) in numbered_files("mistakes") {
         let lesson = read(&name, &text);
         let outcome = lesson.outcome.expect("something is found");
         let mut timeline = Timeline::replay(lesson.run).unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -91,7 +79,7 @@ fn the_run_of_a_lesson_breaks_the_described_rule() {
 
 #[test]
 fn a_failed_scenario_names_the_step_and_skips_later_checks() {
-    let (_, text) = files("scenarios").into_iter().find(|(name, _)| name.starts_with("07")).expect("it is there");
+    let text = read_static("scenarios/07-fast-backup.json");
     let wrong = text.replace("\"of\": \"S2\", \"is\": 1", "\"of\": \"S2\", \"is\": 3");
     assert_ne!(wrong, text);
     let lesson = read("07", &wrong);
@@ -110,8 +98,8 @@ fn a_failed_scenario_names_the_step_and_skips_later_checks() {
 
 #[test]
 fn invalid_lessons() {
-    let (_, scenario) = files("scenarios").swap_remove(0);
-    let (_, mistake) = files("mistakes").swap_remove(0);
+    let (_, scenario) = numbered_files("scenarios").swap_remove(0);
+    let (_, mistake) = numbered_files("mistakes").swap_remove(0);
     let cases = [
         ("hello".to_owned(), "line 1, column 1: expected value"),
         ("{}".to_owned(), "expected a run with `world` and `commands`, or a scenario, with `steps`"),
@@ -136,8 +124,7 @@ fn a_scenario_needs_no_group_chapter_or_look() {
 
 #[test]
 fn a_trace_file_has_all_events_and_opens_as_a_run() {
-    let (_, text) =
-        files("scenarios").into_iter().find(|(name, _)| name.starts_with("08-figure-8.")).expect("it is there");
+    let text = read_static("scenarios/08-figure-8.json");
     let lesson = read("08", &text);
     let until = lesson.outcome.as_ref().expect("it was played").at;
     let mut timeline = Timeline::replay(lesson.run.clone()).expect("a run of ours");

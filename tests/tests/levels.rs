@@ -9,25 +9,17 @@ use raftarium_sim::Timeline;
 use raftarium_sim::levels::{Defence, Grid, Level, Search, torn};
 
 use crate::released::sample;
+use raftarium_tests::{numbered_files, read_static};
 
 /// The number of random attacks on each level. `raftarium attack` tries more.
 const ATTACKS: u64 = 200;
 
 fn levels() -> Vec<(String, Level)> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/attacks");
-    let mut files: Vec<_> =
-        fs::read_dir(folder).expect("the folder exists").map(|file| file.expect("readable").path()).collect();
-    files.sort();
-    let is_level = |path: &std::path::PathBuf| path.extension().is_some_and(|end| end == "json");
-    files
-        .into_iter()
-        .filter(is_level)
-        .map(|path| {
-            let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
-            let level = Level::read(&fs::read_to_string(&path).expect("a text"));
-            (name.clone(), level.unwrap_or_else(|error| panic!("{name}: {error}")))
-        })
-        .collect()
+    let read = |(name, text): (String, String)| {
+        let level = Level::read(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        (name, level)
+    };
+    numbered_files("attacks").into_iter().map(read).collect()
 }
 
 /// Calls `check` for each level, on all cores.
@@ -132,8 +124,7 @@ fn released_links_play_the_runs_of_their_release_and_win() {
 
 #[test]
 fn wrong_files_are_refused_with_a_reason() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/attacks/04-who-may-win.json");
-    let text = fs::read_to_string(path).expect("a text");
+    let text = read_static("attacks/04-who-may-win.json");
     let without_steps = text.split("\"steps\"").next().expect("a part").trim_end().trim_end_matches(',').to_owned();
     for (wrong, reason) in [
         (text.replace("\"title\"", "\"titel\""), "unknown field `titel`"),

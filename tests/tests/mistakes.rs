@@ -27,6 +27,7 @@ use raftarium_sim::swarm::{self, Catch};
 use raftarium_sim::{Broken, Finding, Rule, Run, Timeline, Trial, shrink_by};
 
 use self::catalogue::Figures;
+use raftarium_tests::in_repository;
 
 /// The duration of the faults in each seed.
 const TIME: Duration = Duration::from_secs(10);
@@ -39,17 +40,13 @@ const HUNT_MAX: Duration = Duration::from_secs(120);
 /// The maximum number of tries to shrink a run.
 const TRIES: u32 = 1_500;
 
-fn file(path: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
-}
-
 /// Returns the file name of the run that shows a mistake: `01-commit-earlier-terms.json`.
 fn shown_name(mistake: Mistake) -> String {
     format!("{:02}-{}.json", place(mistake) + 1, mistake.name())
 }
 
 fn shown_path(mistake: Mistake) -> PathBuf {
-    file("static/mistakes").join(shown_name(mistake))
+    in_repository("static/mistakes").join(shown_name(mistake))
 }
 
 /// Returns the position of a mistake in `Mistake::ALL`.
@@ -93,7 +90,7 @@ fn the_small_run_of_each_mistake_fails_only_with_that_mistake() {
         assert!(found.is_some(), "{mistake}: with it something is found, and nothing without it");
         assert_eq!(found, shown.violates(), "{mistake}");
     }
-    let files = fs::read_dir(file("static/mistakes")).expect("the folder").count();
+    let files = fs::read_dir(in_repository("static/mistakes")).expect("the folder").count();
     assert_eq!(files, Mistake::ALL.len() + 1, "the catalogue, and no other files");
 }
 
@@ -105,7 +102,7 @@ fn the_list_on_the_page_matches_the_files_and_the_catalogue() {
         let shown = Scenario::from_json(&text).expect("a scenario");
         GalleryMistake { finds: line.finds, ..GalleryMistake::new(shown_name(mistake), &shown, mistake, line.seeds) }
     });
-    let list = raftarium_finish::list(&file("static/mistakes")).expect("a list");
+    let list = raftarium_finish::list(&in_repository("static/mistakes")).expect("a list");
     assert_eq!(serde_json::from_str::<Gallery>(&list).expect("a list"), Gallery { mistakes: mistakes.collect() });
 }
 
@@ -113,7 +110,7 @@ fn the_list_on_the_page_matches_the_files_and_the_catalogue() {
 fn the_tables_match_the_catalogue() {
     written();
     for (path, expected) in catalogue::documents(&catalogue::read()) {
-        let text = fs::read_to_string(file(path)).expect("the file exists");
+        let text = fs::read_to_string(in_repository(path)).expect("the file exists");
         let line = expected.lines().zip(text.lines()).take_while(|(one, other)| one == other).count() + 1;
         let remedy = "Edit the catalogue, and run this test with RAFTARIUM_UPDATE=1";
         assert!(text == expected, "{path}:{line} differs from static/mistakes/catalogue.json. {remedy}");
@@ -217,7 +214,7 @@ impl Hunted {
         };
         let finding = best.trial.judge().expect("valid").finding.expect("it was found");
         let path = shown_path(mistake);
-        fs::create_dir_all(file("static/mistakes")).expect("it can be made");
+        fs::create_dir_all(in_repository("static/mistakes")).expect("it can be made");
         fs::write(path, scenario(mistake, &finding, &best.trial).to_json()).expect("it can be written");
     }
 }

@@ -1,31 +1,16 @@
 //! The canonical scenarios of the literature. Every file in `static/scenarios` must meet its own expectations.
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::PathBuf;
 use std::time::Duration;
 
 use raftarium_sim::core::Instant;
 use raftarium_sim::scenario::{Index, Ms, Place, Problem, Scenario};
 use raftarium_sim::{ClientId, Command, Op, Run, Timeline};
+use raftarium_tests::{in_repository, numbered_files, read_static};
 use serde_json::Value;
 
 /// The number of scenarios.
 const ALL: u32 = 44;
-
-fn folder() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../static/scenarios")
-}
-
-/// Returns the file name and the text of every scenario.
-fn files() -> Vec<(String, String)> {
-    let files = fs::read_dir(folder()).expect("the folder of the scenarios");
-    let mut files: Vec<_> = files.map(|file| file.expect("a file").path()).collect();
-    files.sort();
-    let name = |path: &PathBuf| path.file_name().expect("a file").to_string_lossy().into_owned();
-    let files = files.iter().filter(|path| number(&name(path)).is_some());
-    files.map(|path| (name(path), fs::read_to_string(path).expect("text"))).collect()
-}
 
 fn read(name: &str, text: &str) -> Scenario {
     Scenario::from_json(text).unwrap_or_else(|error| panic!("{name}: {error}"))
@@ -36,22 +21,11 @@ fn number(name: &str) -> Option<u32> {
     name.get(..2)?.parse().ok()
 }
 
-#[test]
-fn every_scenario_plays_as_expected() {
-    let mut wrong = Vec::new();
-    for (name, text) in files() {
-        if let Err(failure) = read(&name, &text).play() {
-            wrong.push(format!("{name}: {failure}"));
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
 /// People can continue a story on their own. A cluster that starts in an impossible state would then break a rule.
 #[test]
 fn any_server_can_be_elected_at_the_start() {
     let mut wrong = Vec::new();
-    for (name, text) in files() {
+    for (name, text) in numbered_files("scenarios") {
         let setup = read(&name, &text).world.setup().expect("a valid world");
         if !setup.raft.mistakes.is_empty() {
             continue;
@@ -79,7 +53,7 @@ fn any_server_can_be_elected_at_the_start() {
 fn every_scenario_number_has_a_file() {
     let mut there = BTreeSet::new();
     let mut titles = BTreeSet::new();
-    for (name, text) in files() {
+    for (name, text) in numbered_files("scenarios") {
         let scenario = read(&name, &text);
         assert_eq!(Some(scenario.number), number(&name), "{name}");
         assert!(titles.insert(scenario.title), "{name} has the title of another one");
@@ -91,15 +65,18 @@ fn every_scenario_number_has_a_file() {
 
 #[test]
 fn the_list_on_the_page_matches_the_files() {
-    let scenarios: Vec<_> = files().into_iter().map(|(name, text)| (read(&name, &text), name)).collect();
+    let scenarios: Vec<_> =
+        numbered_files("scenarios").into_iter().map(|(name, text)| (read(&name, &text), name + ".json")).collect();
     let index = Index::of(scenarios.iter().map(|(scenario, name)| (name.as_str(), scenario)));
-    let list: Value = serde_json::from_str(&raftarium_finish::list(&folder()).expect("a list")).expect("JSON");
+    let list: Value =
+        serde_json::from_str(&raftarium_finish::list(&in_repository("static/scenarios")).expect("a list"))
+            .expect("JSON");
     assert_eq!(list["scenarios"], serde_json::to_value(&index.scenarios).expect("plain data"));
 }
 
 #[test]
 fn the_example_in_the_readme_plays() {
-    let page = fs::read_to_string(folder().join("README.md")).expect("the page about the format");
+    let page = read_static("scenarios/README.md");
     let page = page.replace("\r\n", "\n");
     let (_, example) = page.split_once("```json\n").expect("an example");
     let (example, _) = example.split_once("```").expect("its end");
@@ -109,7 +86,7 @@ fn the_example_in_the_readme_plays() {
 
 #[test]
 fn the_run_of_every_scenario_replays_to_the_same_trace() {
-    for (name, text) in files() {
+    for (name, text) in numbered_files("scenarios") {
         let mut played = read(&name, &text).play().unwrap_or_else(|failure| panic!("{name}: {failure}"));
         // A step that waits ends with the event that it waited for. Play the other events of that moment as well.
         played.timeline.seek(played.timeline.now());
@@ -124,7 +101,7 @@ fn the_run_of_every_scenario_replays_to_the_same_trace() {
 
 #[test]
 fn every_scenario_survives_conversion_to_a_run_and_back() {
-    for (name, text) in files() {
+    for (name, text) in numbered_files("scenarios") {
         let scenario = read(&name, &text);
         let mut played = scenario.play().unwrap_or_else(|failure| panic!("{name}: {failure}"));
         let now = played.timeline.now();
@@ -140,14 +117,14 @@ fn every_scenario_survives_conversion_to_a_run_and_back() {
 
 #[test]
 fn json_preserves_every_scenario() {
-    for (name, text) in files() {
+    for (name, text) in numbered_files("scenarios") {
         let scenario = read(&name, &text);
         assert_eq!(read(&name, &scenario.to_json()), scenario, "{name}");
     }
 }
 
 fn text(begins: &str) -> String {
-    let found = files().into_iter().find(|(name, _)| name.starts_with(begins));
+    let found = numbered_files("scenarios").into_iter().find(|(name, _)| name.starts_with(begins));
     found.unwrap_or_else(|| panic!("no file begins with {begins}")).1
 }
 

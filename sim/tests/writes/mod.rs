@@ -12,18 +12,15 @@ use raftarium_sim::outlook::writes::{self, Attempt, Circumstances, Claim, Outcom
 use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{ClientId, Command, DiskSettings, Op, PacketClass, Setup, Timeline};
 
+use crate::fixture::{ms, settled};
+
 const S1: NodeId = NodeId(1);
 const S2: NodeId = NodeId(2);
 const S3: NodeId = NodeId(3);
 
-const fn ms(millis: u64) -> Duration {
-    Duration::from_millis(millis)
-}
-
 /// Returns the cluster of a new page after these commands. S1 leads before them.
 fn after(servers: u32, commands: impl IntoIterator<Item = Command>) -> Timeline {
-    let mut timeline = Timeline::new(Setup { servers, ..Setup::default() }).expect("a valid setup");
-    timeline.seek(Instant::from_millis(1_000));
+    let mut timeline = settled(Setup { servers, ..Setup::default() });
     assert_eq!(timeline.world().leader(), Some(S1));
 
     commands.into_iter().for_each(|command| _ = timeline.dispatch(command).expect("a possible command"));

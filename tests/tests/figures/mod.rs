@@ -19,16 +19,13 @@ mod state;
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use raftarium_kit::should_update;
+use raftarium_tests::{in_repository, numbered_files};
 use serde_json::{Value, json};
 
 use self::figure::Figure;
-
-fn repository() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
-}
 
 /// Returns the texts of the files in a folder, by their names.
 fn read_folder(folder: &Path) -> BTreeMap<String, String> {
@@ -42,11 +39,9 @@ fn read_folder(folder: &Path) -> BTreeMap<String, String> {
 
 fn entries() -> Vec<Value> {
     let mut entries = Vec::new();
-    for (name, text) in read_folder(&repository().join("static/questions")) {
-        if name.starts_with(|first: char| first.is_ascii_digit()) {
-            let group: Value = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-            entries.extend_from_slice(group["entries"].as_array().expect("entries"));
-        }
+    for (name, text) in numbered_files("questions") {
+        let group: Value = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        entries.extend_from_slice(group["entries"].as_array().expect("entries"));
     }
     entries
 }
@@ -57,7 +52,7 @@ fn draw(entry: &Value) -> String {
 
 #[test]
 fn every_question_has_the_figure_of_its_run() {
-    let folder = repository().join("web/finish/figures");
+    let folder = in_repository("web/finish/figures");
     let file = |entry: &Value| format!("{}.html", entry["id"].as_str().expect("an id"));
     let drawn = BTreeMap::from_iter(entries().iter().map(|entry| (file(entry), draw(entry))));
 

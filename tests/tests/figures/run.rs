@@ -1,6 +1,5 @@
 //! Plays a whiteboard, a scenario or a mistake, and keeps the cluster after each step.
 
-use std::fs;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, LogIndex, Role};
@@ -10,10 +9,11 @@ use raftarium_sim::questions::{Showing, Source};
 use raftarium_sim::scenario::Scenario;
 use raftarium_sim::whiteboard::{self, Answer, Board, EXAMPLES, Whiteboard};
 use raftarium_sim::{Timeline, TraceEvent, View};
+use raftarium_tests::read_static;
 
+use super::captions;
 use super::rows::{end_of, picture, show_storage};
 use super::state::{State, arrows, position, states_at};
-use super::{captions, repository};
 
 /// Longer logs show only their ends, so that a picture fits a phone.
 const COLUMNS_MAX: u64 = 12;
@@ -79,7 +79,7 @@ impl Run {
 
     /// A file can go on with other subjects, so the figure ends at the opening or its sequel.
     fn of_file(file: &str, beats: Option<usize>, has_sequel: bool) -> Self {
-        let text = fs::read_to_string(repository().join("static").join(file)).expect(file);
+        let text = read_static(file);
         let path = Lesson::read(&text).expect(file).path.expect("a scenario has beats");
         let scenario = Scenario::from_json(&text).expect(file);
         let timeline = Timeline::replay(path.run.clone()).expect(file);

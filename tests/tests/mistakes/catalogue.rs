@@ -6,7 +6,7 @@ use raftarium_sim::core::Mistake;
 use raftarium_sim::swarm::Lure;
 use serde::{Deserialize, Serialize};
 
-use super::{HUNTS, SEEDS_MAX, TIME, file, shown_name};
+use super::{HUNTS, SEEDS_MAX, TIME, in_repository, shown_name};
 
 const CATALOGUE: &str = "static/mistakes/catalogue.json";
 const MUSEUM: &str = "docs/museum.md";
@@ -49,7 +49,7 @@ pub(super) struct Figures {
 
 /// Returns the entries, in the order of `Mistake::ALL`.
 pub(super) fn read() -> Vec<Entry> {
-    let text = fs::read_to_string(file(CATALOGUE)).expect("the catalogue exists");
+    let text = fs::read_to_string(in_repository(CATALOGUE)).expect("the catalogue exists");
     let entries: Vec<Entry> = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{CATALOGUE}: {error}"));
     let names: Vec<&str> = entries.iter().map(|entry| entry.name.as_str()).collect();
     assert_eq!(names, Mistake::ALL.map(Mistake::name), "{CATALOGUE} needs one entry for each mistake");
@@ -60,7 +60,7 @@ pub(super) fn read() -> Vec<Entry> {
 pub(super) fn write(entries: &[Entry]) {
     let json = serde_json::to_string_pretty(entries).expect("plain data") + "\n";
     for (path, text) in documents(entries).into_iter().chain([(CATALOGUE, json)]) {
-        fs::write(file(path), text).expect("it can be written");
+        fs::write(in_repository(path), text).expect("it can be written");
     }
 }
 
@@ -72,7 +72,7 @@ pub(super) fn documents(entries: &[Entry]) -> [(&'static str, String); 2] {
 /// Returns the museum with a new table. Keeps the introduction.
 fn museum(entries: &[Entry]) -> String {
     const HEAD: &str = "| mistake | schedule | reported in |\n|---|---|---|\n";
-    let old = fs::read_to_string(file(MUSEUM)).expect("the museum exists");
+    let old = fs::read_to_string(in_repository(MUSEUM)).expect("the museum exists");
     let (introduction, _) = old.split_once(HEAD).unwrap_or_else(|| panic!("{MUSEUM} must end with the table\n{HEAD}"));
     let mut text = format!("{introduction}{HEAD}");
     for (Entry { schedule, reports, .. }, mistake) in entries.iter().zip(Mistake::ALL) {

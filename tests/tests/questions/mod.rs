@@ -7,8 +7,6 @@ mod fact;
 mod moment;
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::PathBuf;
 
 use raftarium_sim::questions::{Entry, Group, Showing, Source};
 use raftarium_sim::whiteboard::{EXAMPLES, Outcome};
@@ -17,6 +15,7 @@ use serde_json::{Value, json};
 
 use self::fact::Fact;
 use self::moment::Opening;
+use raftarium_tests::numbered_files;
 
 /// The largest share of all runs that one run's facts may fit. Some runs do show the same thing, such as a mistake on a
 /// whiteboard and in a running cluster.
@@ -39,32 +38,9 @@ const MISTAKES_WITHOUT_QUESTION: [&str; 12] = [
     "41-ask-once-for-snapshot",
 ];
 
-fn static_path(path: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../static").join(path)
-}
-
-fn read_static(path: &str) -> String {
-    fs::read_to_string(static_path(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
-}
-
-/// Returns the names of the numbered files in a folder of `static`, without their extensions.
-fn names_in(folder: &str) -> BTreeSet<String> {
-    let mut names = BTreeSet::new();
-    for file in fs::read_dir(static_path(folder)).expect("a folder") {
-        let path = file.expect("a file").path();
-        let name = path.file_stem().expect("a name").to_string_lossy();
-        if name.starts_with(|first: char| first.is_ascii_digit()) {
-            names.insert(name.into_owned());
-        }
-    }
-    names
-}
-
 fn groups() -> impl Iterator<Item = Value> {
-    names_in("questions").into_iter().map(|name| {
-        let text = read_static(&format!("questions/{name}.json"));
-        serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}"))
-    })
+    let files = numbered_files("questions").into_iter();
+    files.map(|(name, text)| serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}")))
 }
 
 fn entries() -> Vec<Entry> {
@@ -168,8 +144,8 @@ fn a_wrong_moment_and_false_or_weak_facts_are_noticed() {
 fn only_the_listed_mistakes_are_under_no_question() {
     let used: Vec<Source> = entries().into_iter().flat_map(|entry| entry.runs).map(|run| run.source).collect();
 
-    let scenarios = names_in("scenarios").into_iter().map(Source::Scenario);
-    let mistakes = names_in("mistakes").into_iter().map(Source::Mistake);
+    let scenarios = numbered_files("scenarios").into_iter().map(|(name, _)| Source::Scenario(name));
+    let mistakes = numbered_files("mistakes").into_iter().map(|(name, _)| Source::Mistake(name));
     let examples = EXAMPLES.iter().map(|example| Source::Example(example.name.into()));
     let unused: Vec<_> = scenarios.chain(mistakes).chain(examples).filter(|source| !used.contains(source)).collect();
     assert_eq!(unused, MISTAKES_WITHOUT_QUESTION.map(|name| Source::Mistake(name.into())));

@@ -8,8 +8,7 @@ use raftarium_sim::questions::{Showing, Source};
 use raftarium_sim::scenario::Scenario;
 use raftarium_sim::whiteboard::{self, Answer, Board, EXAMPLES, Whiteboard};
 use raftarium_sim::{Missing, Timeline};
-
-use super::read_static;
+use raftarium_tests::read_static;
 
 /// A run that is stopped after one of its steps or beats.
 pub(super) struct Moment {

@@ -1,5 +1,7 @@
 //! Small runs for tests, and the page that shows them.
 
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use raftarium_sim::core::Instant;
@@ -8,13 +10,14 @@ use raftarium_sim::{ClientId, Command, Op, Setup, Timeline, View};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
+use crate::common::library::shelf::Cards;
 use crate::facts::glossary::Glossary;
 use crate::facts::questions::Questions;
 use crate::learn::attack::{attack_panel, clusters};
 
 use crate::state::address::{self, Address, Asked};
 use crate::state::learn::tour::{self, LESSON, PLAN};
-use crate::state::{Action, Dispatch, OpenAction, PlaybackAction, State, Wanted, set_latest};
+use crate::state::{Action, Dispatch, OpenAction, PlaybackAction, RunAction, Shelf, State, Wanted, set_latest};
 
 /// Returns a new run with this many servers and the default seed.
 pub(crate) fn timeline(servers: u32) -> Timeline {
@@ -24,6 +27,41 @@ pub(crate) fn timeline(servers: u32) -> Timeline {
 /// Returns the first view of such a run.
 pub(crate) fn view(servers: u32) -> View {
     timeline(servers).view()
+}
+
+/// Returns the path of a file or folder in `static`.
+pub(crate) fn in_static(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(path)
+}
+
+/// Returns the text of a file in `static`.
+pub(crate) fn read_static(path: &str) -> String {
+    fs::read_to_string(in_static(path)).expect(path)
+}
+
+/// Returns the text of a sample in `tests/released`.
+pub(crate) fn released(name: &str) -> String {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/released").join(name)).expect(name)
+}
+
+/// Returns the list of a shelf, as the page fetches it.
+pub(crate) fn cards(shelf: Shelf) -> Cards {
+    let list = raftarium_finish::list(&in_static(shelf.folder())).expect("the files are valid");
+    Cards::read(shelf, &list).expect("the list is valid")
+}
+
+/// Returns the names and the texts of the numbered files of a shelf, in order. A name has no extension.
+pub(crate) fn files(shelf: Shelf) -> Vec<(String, String)> {
+    let mut files = Vec::new();
+    for file in fs::read_dir(in_static(shelf.folder())).expect("a folder") {
+        let path = file.expect("a file").path();
+        let name = path.file_stem().expect("a name").to_string_lossy();
+        if name.starts_with(|first: char| first.is_ascii_digit()) {
+            files.push((name.into_owned(), fs::read_to_string(&path).expect("a text")));
+        }
+    }
+    files.sort();
+    files
 }
 
 /// Returns the English definitions, as the page fetches them.
@@ -72,6 +110,11 @@ pub(crate) fn at(millis: u64) -> Action {
     PlaybackAction::Seek(Instant::from_millis(millis)).into()
 }
 
+/// Returns the action that crashes the server with this number.
+pub(crate) fn crash(server: u64) -> Action {
+    RunAction::Do(Command::Crash { server: NodeId(server) }).into()
+}
+
 /// Returns the words that the ring shows for the messages that carry entries.
 pub(crate) fn words_of_entries(state: &State) -> Vec<String> {
     crate::common::cluster::cargo(state).entries.iter().map(|(_, words)| words.clone()).collect()
@@ -79,8 +122,7 @@ pub(crate) fn words_of_entries(state: &State) -> Vec<String> {
 
 /// Returns the text of a file of the tour.
 pub(crate) fn tour_file(name: &str) -> String {
-    let path = format!("{}/../../static/tour/{name}.json", env!("CARGO_MANIFEST_DIR"));
-    std::fs::read_to_string(path).expect("a file of the tour")
+    read_static(&format!("tour/{name}.json"))
 }
 
 /// Returns the action that follows when the files of the tour have arrived.

@@ -62,16 +62,10 @@ impl LiveRun {
 
 #[cfg(test)]
 mod tests {
-    use raftarium_sim::Command;
-    use raftarium_sim::core::NodeId;
 
     use super::*;
-    use crate::fixture::{after, at, start};
-    use crate::state::{Action, PanelAction, RunAction, State};
-
-    fn crash(id: u64) -> Action {
-        RunAction::Do(Command::Crash { server: NodeId(id) }).into()
-    }
+    use crate::fixture::{after, at, crash, start};
+    use crate::state::{PanelAction, RunAction, State};
 
     /// Returns two states with different branches: S1 crashes after one second in the first, and S2 in the second. The
     /// second state knows both branches.

@@ -8,13 +8,12 @@ pub(crate) const UNCHANGED: &str = "This is a recording of a real cluster. \
 mod tests {
     use std::rc::Rc;
 
-    use raftarium_sim::Command;
-    use raftarium_sim::core::{Instant, NodeId, Role};
+    use raftarium_sim::core::{Instant, Role};
     use raftarium_sim::why::{Asks, Question, Thing};
 
     use super::*;
-    use crate::fixture::{after, start};
-    use crate::state::{OpenAction, PanelAction, PlaybackAction, RunAction, State};
+    use crate::fixture::{after, crash, start};
+    use crate::state::{OpenAction, PanelAction, PlaybackAction, State};
 
     /// The recording of a leader, without those of the other servers.
     fn opened() -> Rc<State> {
@@ -42,11 +41,7 @@ mod tests {
     #[test]
     fn a_recording_cannot_be_changed_or_shared_as_a_link() {
         let before = opened();
-        for action in [
-            RunAction::Do(Command::Crash { server: NodeId(1) }).into(),
-            PanelAction::ShowSaving(true).into(),
-            PanelAction::Choose(true).into(),
-        ] {
+        for action in [crash(1), PanelAction::ShowSaving(true).into(), PanelAction::Choose(true).into()] {
             let state = after(Rc::clone(&before), [action]);
             assert_eq!(state.notice.as_ref().map(|notice| notice.text.as_str()), Some(UNCHANGED));
             assert_eq!((&state.run.view, state.panels.dialog, state.panels.panel), (&before.run.view, None, None));

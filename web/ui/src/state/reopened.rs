@@ -51,16 +51,12 @@ impl LiveRun {
 
 #[cfg(test)]
 mod tests {
-    use raftarium_sim::core::NodeId;
-    use raftarium_sim::{Command, RUN_END};
+
+    use raftarium_sim::RUN_END;
 
     use super::*;
-    use crate::fixture::{after, at, start};
-    use crate::state::{About, Action, Extras, NoticeAction, OpenAction, RunAction, State};
-
-    fn crash(server: u64) -> Action {
-        RunAction::Do(Command::Crash { server: NodeId(server) }).into()
-    }
+    use crate::fixture::{after, at, crash, start};
+    use crate::state::{About, Extras, NoticeAction, OpenAction, State};
 
     fn opened(stored: Stored) -> Rc<State> {
         after(start(), [OpenAction::Open(Box::new(stored), Extras::default()).into()])

@@ -317,14 +317,12 @@ fn the_tour_stays_true_if_a_teacher_hides_the_logs_and_most_messages() {
 /// Returns the page at the beginning of each lesson of the course.
 fn lessons() -> Vec<Rc<State>> {
     let mut pages = Vec::new();
-    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/lessons")).expect("a folder") {
-        let path = file.expect("a file").path();
-        let name = path.file_stem().and_then(|name| name.to_str()).expect("a name").to_owned();
+    for (name, text) in fixture::files(Shelf::Lessons) {
         if name.get(..2).and_then(|number| number.parse::<u32>().ok()).is_none_or(|number| number >= EXAM) {
             continue;
         }
 
-        let lesson = Lesson::read(&std::fs::read_to_string(&path).expect("a text")).expect("a valid lesson");
+        let lesson = Lesson::read(&text).expect("a valid lesson");
         let place = Some((Shelf::Lessons, name));
         let opened = Opened { lesson, place, at: None, beat: 0, title: None, next: None, own: None };
         pages.push(after(fixture::start(), [OpenAction::OpenLesson(Box::new(opened)).into()]));

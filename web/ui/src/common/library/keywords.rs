@@ -25,19 +25,16 @@ pub(crate) fn of_tour(glossary: &Glossary) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-    use std::path::Path;
 
     use super::*;
+    use crate::fixture;
+    use crate::state::Shelf;
 
     #[test]
     fn every_name_is_a_file() {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static");
-        let files = fs::read_dir(folder.join("lessons")).expect("the folder exists");
-        let names = files.map(|file| file.expect("readable").file_name().to_string_lossy().into_owned());
-        let names: Vec<String> = names.collect();
+        let lessons = fixture::files(Shelf::Lessons);
         for (start, _) in WORDS {
-            assert!(names.iter().any(|name| name.starts_with(start)), "{start}");
+            assert!(lessons.iter().any(|(name, _)| name.starts_with(start)), "{start}");
         }
     }
 }

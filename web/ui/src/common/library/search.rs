@@ -108,7 +108,6 @@ impl Index {
 
 #[cfg(test)]
 mod tests {
-    use std::path::Path;
 
     use super::*;
     use crate::fixture;
@@ -122,9 +121,7 @@ mod tests {
         index.add_glossary(&glossary);
 
         for shelf in [Shelf::Lessons, Shelf::Attacks] {
-            let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(shelf.folder());
-            let list = raftarium_finish::list(&folder).expect("the files are valid");
-            index.add_cards(shelf, &Cards::read(shelf, &list).expect("the list is valid"), &glossary);
+            index.add_cards(shelf, &fixture::cards(shelf), &glossary);
         }
         index
     }

@@ -142,15 +142,9 @@ fn stem(file: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::path::Path;
 
     use super::*;
-
-    fn cards(shelf: Shelf) -> Cards {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(shelf.folder());
-        let list = raftarium_finish::list(&folder).expect("the files are valid");
-        Cards::read(shelf, &list).expect("the list is valid")
-    }
+    use crate::fixture::cards;
 
     fn scenarios() -> Cards {
         cards(Shelf::Scenarios)

@@ -1,12 +1,11 @@
 use std::fs;
-use std::path::Path;
 use std::rc::Rc;
 
 use raftarium_sim::questions::{Entry, Source};
 
 use super::load::load;
 use crate::facts::questions::Questions;
-use crate::fixture::{after, questions, start};
+use crate::fixture::{after, in_static, questions, start};
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::lesson::Turn;
 use crate::state::learn::questions::Answered;
@@ -17,8 +16,7 @@ fn follow(state: Rc<State>, questions: &Questions, link: &str) -> Rc<State> {
     let state = after(state, [OpenAction::Arrive(None, link.to_owned()).into()]);
     let wanted = state.opening.wanted.clone().expect(link);
 
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static");
-    let loading = load(questions, &wanted, async |path| fs::read_to_string(folder.join(path)).ok());
+    let loading = load(questions, &wanted, async |path| fs::read_to_string(in_static(path)).ok());
     let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
     after(state, [runtime.block_on(loading).unwrap_or_else(OpenAction::CannotFetch).into()])
 }

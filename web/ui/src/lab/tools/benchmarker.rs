@@ -98,10 +98,9 @@ fn speed(begun: Instant, writes: &[&Request]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use raftarium_sim::core::NodeId;
 
     use super::*;
-    use crate::fixture::{after, at};
+    use crate::fixture::{after, at, crash};
     use crate::lab::tools::task::testing::{cluster, done};
 
     fn per_second(state: &State, pace: Pace) -> u64 {
@@ -125,7 +124,6 @@ mod tests {
 
     #[test]
     fn a_load_without_a_majority_gets_no_speed() {
-        let crash = |id| RunAction::Do(Command::Crash { server: NodeId(id) }).into();
         let state = done(after(cluster(5), [at(1_000), crash(3), crash(4), crash(5)]), AT_ONCE);
         assert_eq!(outcome(&state, OVERLAPPING), Some(Outcome::Running("0 of 10 writes are confirmed.".to_owned())));
 

@@ -136,7 +136,7 @@ mod tests {
     use raftarium_sim::{Attack, ClientId, Op};
 
     use super::*;
-    use crate::fixture::{after, at, request};
+    use crate::fixture::{after, at, crash, request};
     use crate::lab::tools::task::testing::{cluster, done};
     use crate::state::PlaybackAction;
 
@@ -213,13 +213,13 @@ mod tests {
 
     #[test]
     fn a_dead_server_is_replaced_first() {
-        let state = done(after(cluster(5), [RunAction::Do(Command::Crash { server: NodeId(2) }).into()]), REPLACE);
+        let state = done(after(cluster(5), [crash(2)]), REPLACE);
         assert_eq!(outcome(&state), Outcome::Good("S6 replaced S2. That took 3 steps.".to_owned()));
     }
 
     #[test]
     fn a_refused_replacement_creates_no_server() {
-        let crashes = [3, 4, 5].map(|id| RunAction::Do(Command::Crash { server: NodeId(id) }).into());
+        let crashes = [3, 4, 5].map(crash);
         let weak = after(after(cluster(5), [at(1_000)]), crashes);
         assert!(cluster_status(&weak.run).leader.is_some());
 

@@ -1,13 +1,13 @@
 //! Checks the sheet against Figure 2 of the paper, against the attacks, and against the core.
 
 use std::fs;
-use std::path::{Path, PathBuf};
 
 use raftarium_sim::levels::Level;
 use raftarium_sim::notation::Row;
 
 use super::ATTACKS;
 use super::file::{self, Rule, Topic};
+use crate::fixture::in_static;
 
 /// Each line of Figure 2 on which safety depends, with the rule of the sheet and the words that state it.
 ///
@@ -37,10 +37,6 @@ const FIGURE_2: [[&str; 3]; 22] = [
     ["Leaders: N on a majority", "Commitment by a majority", "once a majority has stored it"],
     ["Leaders: N of currentTerm", "Commitment of earlier terms", "never commits an entry of an earlier term"],
 ];
-
-fn in_static(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(path)
-}
 
 fn text() -> String {
     fs::read_to_string(in_static(file::PATH)).expect("the file of the rules")

@@ -4,7 +4,7 @@ use raftarium_sim::{BranchId, Command};
 
 use super::saved::Unsaved;
 use super::*;
-use crate::fixture::{after, at, start};
+use crate::fixture::{after, at, crash, start};
 use crate::state::address::Address;
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::lesson::Turn;
@@ -14,10 +14,6 @@ use crate::state::{
 };
 
 const LESSON: &str = include_str!("../../../../../static/lessons/04-the-leader-crashes.json");
-
-fn crash(server: u64) -> Action {
-    RunAction::Do(Command::Crash { server: NodeId(server) }).into()
-}
 
 fn new_run(seed: u64) -> Action {
     OpenAction::Begin(Address { seed, servers: 3 }).into()

@@ -59,7 +59,7 @@ mod tests {
     use raftarium_sim::core::{Instant, NodeId};
 
     use super::*;
-    use crate::fixture::{after, at, start};
+    use crate::fixture::{after, at, crash, start};
     use crate::state::address::{self, Asked};
     use crate::state::{Action, Extras, OpenAction, PlaybackAction, RunAction, Side, Speed};
 
@@ -96,7 +96,7 @@ mod tests {
     fn both_clusters_share_the_time_and_the_commands() {
         let state = compared();
         assert_eq!(other(&state).state.playback.now, state.playback.now);
-        let state = after(state, [RunAction::Do(Command::Crash { server: NodeId(2) }).into(), at(1_500)]);
+        let state = after(state, [crash(2), at(1_500)]);
         for view in [&state.run.view, &other(&state).state.run.view] {
             assert!(view.servers[1].role.is_none());
         }
@@ -112,7 +112,7 @@ mod tests {
 
     #[test]
     fn a_link_contains_the_comparison() {
-        let state = after(compared(), [RunAction::Do(Command::Crash { server: NodeId(2) }).into(), at(2_000)]);
+        let state = after(compared(), [crash(2), at(2_000)]);
         let link = state.run.shared(Some(state.playback.now)).to_link().expect("it is short");
         assert!(link.contains("&with=pre_vote:true"), "{link}");
         let Ok(Asked::Run(shared, _)) = address::parse(&link) else { panic!("just written") };

@@ -128,7 +128,7 @@ mod tests {
 
     use super::*;
     use crate::facts::forms::{Form, Value};
-    use crate::fixture::{after, at, start};
+    use crate::fixture::{after, at, crash, start};
     use crate::state::address::{self, Asked};
     use crate::state::{Action, Extras, OpenAction, PanelAction, PlaybackAction, RunAction, Speed, State};
 
@@ -215,10 +215,7 @@ mod tests {
 
     #[test]
     fn undo_takes_back_the_last_action_and_not_the_last_turn() {
-        let crashed = after(
-            repeat(start(), LINK, "1", "2"),
-            [at(100), RunAction::Do(Command::Crash { server: NodeId(5) }).into()],
-        );
+        let crashed = after(repeat(start(), LINK, "1", "2"), [at(100), crash(5)]);
         let later = play(crashed, 500_000, 9);
         assert!(commands(&later).len() > 4);
         let undone = after(later, [RunAction::Undo.into()]);

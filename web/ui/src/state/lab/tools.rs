@@ -217,9 +217,9 @@ mod tests {
     use raftarium_sim::ops::Agreement;
 
     use super::*;
-    use crate::fixture::after;
+    use crate::fixture::{after, crash};
     use crate::state::address::Address;
-    use crate::state::{Action, PlaybackAction, RunAction, Speed, State};
+    use crate::state::{PlaybackAction, RunAction, Speed, State};
 
     fn settled() -> Rc<State> {
         let mut setup = Address::default().setup();
@@ -246,10 +246,7 @@ mod tests {
     #[test]
     fn a_plan_replaces_a_dead_server_step_by_step() {
         let members = Membership::new([1, 2, 3, 4, 6].map(NodeId)).expect("voters");
-        let start = after(
-            settled(),
-            [RunAction::Do(Command::Crash { server: NodeId(5) }).into(), RunAction::Do(Command::AddServer).into()],
-        );
+        let start = after(settled(), [crash(5), RunAction::Do(Command::AddServer).into()]);
         let chosen = after(start, [RunAction::Operate(Order::Choose(Some(Goal::Members(members.clone())))).into()]);
         let one = play(after(Rc::clone(&chosen), [RunAction::Operate(Order::NextStep).into()]), 1);
         assert_eq!(one.run.operating.taken.len(), 1, "{:?}", one.run.operating);
@@ -275,7 +272,6 @@ mod tests {
 
     #[test]
     fn the_autopilot_removes_a_dead_server_but_leaves_enough() {
-        let crash = |number| Action::from(RunAction::Do(Command::Crash { server: NodeId(number) }));
         let voters = |state: &State| state.run.view.status().membership.voters().len();
         for (voters_min, left) in [(5, 5), (4, 4), (3, 4)] {
             let state = after(settled(), [RunAction::Operate(Order::Autopilot(Some(voters_min))).into(), crash(5)]);

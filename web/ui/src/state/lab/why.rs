@@ -61,14 +61,14 @@ mod tests {
     use raftarium_sim::why::{Asks, Question, Thing};
 
     use super::*;
-    use crate::fixture::{after, at};
+    use crate::fixture::{after, at, crash};
     use crate::state::address::Address;
     use crate::state::{Action, PanelAction, RunAction, Selection, State};
 
     /// Returns a run after two seconds. S2 crashed after one second.
     fn crashed() -> Rc<State> {
         let start = Rc::new(State::new(Address::default().setup(), true));
-        after(start, [at(1_000), RunAction::Do(Command::Crash { server: NodeId(2) }).into(), at(2_000)])
+        after(start, [at(1_000), crash(2), at(2_000)])
     }
 
     fn why_down(server: u64) -> Action {

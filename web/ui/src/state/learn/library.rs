@@ -126,7 +126,7 @@ mod tests {
     use raftarium_sim::core::NodeId;
 
     use super::*;
-    use crate::fixture::{after, at, start};
+    use crate::fixture::{after, at, crash, start};
     use crate::state::address::{Address, Asked, parse};
     use crate::state::learn::lesson::Turn;
     use crate::state::{Action, OpenAction, PlaceAction, PlaybackAction, RunAction, State};
@@ -175,8 +175,7 @@ mod tests {
     #[test]
     fn the_lab_leads_back_to_the_lesson() {
         let state = after(opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, None), [learn(Turn::Next), SECOND]);
-        let lab =
-            after(Rc::clone(&state), [learn(Turn::Lab), RunAction::Do(Command::Crash { server: NodeId(3) }).into()]);
+        let lab = after(Rc::clone(&state), [learn(Turn::Lab), crash(3)]);
         assert!(lab.link(None).is_ok_and(|link| link.starts_with("#run=")));
         let again = after(lab, [learn(Turn::Return)]);
         assert!(again.place.learning() == state.place.learning() && again.place.told().is_none());

@@ -112,7 +112,6 @@ impl State {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
 
     use raftarium_sim::core::{Change, NodeId};
     use raftarium_sim::gallery::Lesson;
@@ -120,18 +119,15 @@ mod tests {
 
     use super::*;
     use crate::facts::names::leader;
-    use crate::fixture::{after, request, start};
+    use crate::fixture::{after, files, request, start};
     use crate::state::learn::lesson::Turn;
     use crate::state::{OpenAction, Opened, PlaceAction, PlaybackAction, Shelf};
 
     /// Returns the lessons of the course and the exam, each at every beat.
     fn beats() -> impl Iterator<Item = Vec<Rc<State>>> {
-        let folder = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/lessons")).expect("a folder");
-        let mut files: Vec<_> = folder.map(|file| file.expect("a file").path()).collect();
-        files.sort();
-        files.into_iter().filter(|file| !file.ends_with("README.md")).map(|file| {
-            let lesson = Lesson::read(&fs::read_to_string(&file).expect("a text")).expect("a lesson");
-            let place = Some((Shelf::Lessons, file.file_stem().expect("a name").to_string_lossy().into_owned()));
+        files(Shelf::Lessons).into_iter().map(|(name, text)| {
+            let lesson = Lesson::read(&text).expect("a lesson");
+            let place = Some((Shelf::Lessons, name));
             let open = |beat| Opened {
                 lesson: lesson.clone(),
                 place: place.clone(),

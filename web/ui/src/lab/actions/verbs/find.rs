@@ -335,21 +335,15 @@ fn stories(shelf: Shelf, cards: &Cards, glossary: &Glossary, words: &[String]) -
 
 #[cfg(test)]
 mod tests {
-    use std::path::Path;
+
     use std::sync::LazyLock;
 
     use raftarium_sim::questions::Source;
 
     use super::*;
-    use crate::fixture;
+    use crate::fixture::{self, cards};
 
     static QUESTIONS: LazyLock<Questions> = LazyLock::new(fixture::questions);
-
-    fn cards(shelf: Shelf) -> Cards {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(shelf.folder());
-        let list = raftarium_finish::list(&folder).expect("the files are valid");
-        Cards::read(shelf, &list).expect("the list is valid")
-    }
 
     fn hits(text: &str, of: Option<&str>, selected: Subject) -> Vec<Hit> {
         let timeline = fixture::settled(5);
@@ -501,8 +495,7 @@ mod tests {
                 Some(number) => format!("lessons/{}", lessons.named(&number.to_string()).expect("a lesson")),
                 None => "tour/en".to_owned(),
             };
-            let path = format!("{}/../../static/{file}.json", env!("CARGO_MANIFEST_DIR"));
-            let text = std::fs::read_to_string(path).expect("the file").to_lowercase();
+            let text = fixture::read_static(&format!("{file}.json")).to_lowercase();
 
             let key = key.to_lowercase();
             let is_bold = text.contains(&format!("**{key}**")) || text.contains(&format!("|{key}**"));

@@ -141,7 +141,7 @@ mod tests {
     use raftarium_sim::Command;
 
     use super::*;
-    use crate::fixture::{after, at};
+    use crate::fixture::{after, at, crash};
     use crate::lab::tools::task::testing::cluster;
     use crate::state::lab::tools::Order;
     use crate::state::{RunAction, State};
@@ -186,7 +186,7 @@ mod tests {
 
     #[test]
     fn a_rehearsal_begins_without_the_crashed_server() {
-        let state = after(planned(members([1, 2, 4])), [RunAction::Do(Command::Crash { server: NodeId(3) }).into()]);
+        let state = after(planned(members([1, 2, 4])), [crash(3)]);
 
         let answer = rehearsed(&state);
 

@@ -97,11 +97,7 @@ fn entry(value: &str) -> Option<EntryId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn sample(name: &str) -> String {
-        std::fs::read_to_string(format!("{}/../../tests/released/{name}", env!("CARGO_MANIFEST_DIR")))
-            .expect("a sample")
-    }
+    use crate::fixture::released;
 
     fn open(link: &str) -> Draft {
         Draft::from_route(&Route::of_intact(link.trim())).expect("a whiteboard")
@@ -109,21 +105,21 @@ mod tests {
 
     #[test]
     fn a_link_of_version_1_keeps_its_notes() {
-        let draft = open(&sample("815b3521/whiteboard-notes-link.txt"));
+        let draft = open(&released("815b3521/whiteboard-notes-link.txt"));
         assert_eq!(draft.then, "# Now the old leader is gone.\nS1 wins\n# heal\nS1 appends \"hello world\"");
         assert_eq!(draft.read().expect("a board").unread, []);
     }
 
     #[test]
     fn a_link_of_version_2_keeps_its_steps_and_its_unread_lines() {
-        let draft = open(&sample("0.1.4/whiteboard-2-link.txt"));
+        let draft = open(&released("0.1.4/whiteboard-2-link.txt"));
         assert_eq!(draft.then, "Now the old leader is gone.\nS1 wins\nheal\nS1 appends hello world");
         assert_eq!(open(&draft.to_link().expect("a link")), draft);
     }
 
     #[test]
     fn only_a_link_of_version_3_lets_a_restart_forget_the_vote() {
-        let link = sample("0.1.5/whiteboard-3-link.txt");
+        let link = released("0.1.5/whiteboard-3-link.txt");
         assert_eq!(open(&link).logs, "3 servers\nwithout saving the vote");
         assert_eq!(open(&link.replace("=3.", "=2.")).logs, "3 servers\nwithout saving the vote before replying");
     }

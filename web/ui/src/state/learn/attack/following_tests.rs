@@ -1,7 +1,5 @@
 //! Tests that all stages of an attack follow one write, and that the steps of a decision are true of their logs.
 
-use std::fs;
-
 use raftarium_sim::notation::Tile;
 
 use super::explanation::Kind;
@@ -10,15 +8,15 @@ use super::screen::Screen;
 use super::sentence_tests::check_stages;
 use super::tests::{attack, levels, numbered, ploy, stops};
 use super::*;
-use crate::fixture::{after, attack_as_html, start};
+use crate::fixture::{after, attack_as_html, read_static, start};
 use crate::state::address::{Asked, parse};
 use crate::state::{OpenAction, State};
 
 /// Opens a link as the page does, and plays it up to the damage.
 fn follow_link(link: &str) -> Rc<State> {
     let Ok(Asked::Lesson(wanted)) = parse(link) else { panic!("{link}") };
-    let path = format!("{}/../../static/attacks/{}.json", env!("CARGO_MANIFEST_DIR"), wanted.name);
-    let opened = OpenedLevel::read(&fs::read_to_string(path).expect("a text"), wanted.name.clone(), &wanted);
+    let text = read_static(&format!("attacks/{}.json", wanted.name));
+    let opened = OpenedLevel::read(&text, wanted.name.clone(), &wanted);
     after(start(), [OpenAction::OpenLevel(Box::new(opened.expect("a level"))).into(), ploy(AttackAction::Skip)])
 }
 

@@ -1,26 +1,15 @@
 //! The moves and the stages of an attack.
 
-use std::fs;
-
 use super::news::News;
 use super::screen::Screen;
 use super::*;
-use crate::fixture::{after, start};
+use crate::fixture::{after, files, start};
 use crate::state::address::{Asked, parse};
-use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction, Selection, State};
+use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction, Selection, Shelf, State};
 
 /// Returns the levels of the page with their names, in order.
 pub(super) fn levels() -> Vec<(String, Level)> {
-    let folder = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/attacks")).expect("a folder");
-    let mut files: Vec<_> = folder.map(|file| file.expect("a file").path()).collect();
-    files.retain(|file| file.extension().is_some_and(|end| end == "json"));
-    files.sort();
-
-    let read = |file: &std::path::PathBuf| {
-        let level = Level::read(&fs::read_to_string(file).expect("a text")).expect("a level");
-        (file.file_stem().expect("a name").to_string_lossy().into_owned(), level)
-    };
-    files.iter().map(read).collect()
+    files(Shelf::Attacks).into_iter().map(|(name, text)| (name, Level::read(&text).expect("a level"))).collect()
 }
 
 pub(super) fn open(name: &str, level: &Level, moves: Moves) -> Rc<State> {

@@ -1,8 +1,5 @@
-use std::path::Path;
 use std::time::Duration;
 
-use raftarium_sim::Command;
-use raftarium_sim::core::NodeId;
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Level;
 use serde_json::json;
@@ -11,15 +8,15 @@ use super::*;
 use crate::facts::path::{ATTACK_MINUTES, LESSON_MINUTES, QUESTION_MINUTES};
 use crate::facts::results::Given;
 use crate::facts::route::Route;
-use crate::fixture::{after, at, open_tour, start};
+use crate::fixture::{after, at, crash, in_static, open_tour, released, start};
 use crate::state::learn::attack::{AttackAction, OpenedLevel};
 use crate::state::learn::lesson::{Turn, time_for};
 use crate::state::learn::practice::PracticeAction;
 use crate::state::learn::tour::Tour;
-use crate::state::{OpenAction, Opened, Page, PlaceAction, PlaybackAction, RunAction, Shelf, State, Wanted};
+use crate::state::{OpenAction, Opened, Page, PlaceAction, PlaybackAction, Shelf, State, Wanted};
 
 fn file(name: &str) -> Option<String> {
-    std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static").join(name)).ok()
+    std::fs::read_to_string(in_static(name)).ok()
 }
 
 /// Applies an action, and fetches the wanted file as the page does.
@@ -264,7 +261,6 @@ fn undo_restores_a_removed_part_and_a_replaced_lecture() {
 
 #[test]
 fn an_exercise_asks_at_its_moment_and_then_plays_the_rest_of_its_run() {
-    let crash = |id| Action::from(RunAction::Do(Command::Crash { server: NodeId(id) }));
     let played = after(start(), [at(500), crash(5), at(700), crash(1), at(1_500)]);
     let texts = [
         (Text::Question, "And if <b>S1</b> crashes?"),
@@ -355,8 +351,7 @@ fn back_opens_the_end_of_a_skipped_tour_without_finishing_it() {
 }
 
 fn sample(name: &str) -> Lecture {
-    let path = format!("{}/../../tests/released/{name}", env!("CARGO_MANIFEST_DIR"));
-    Lecture::read(&std::fs::read_to_string(path).expect("a sample")).expect("a lecture")
+    Lecture::read(&released(name)).expect("a lecture")
 }
 
 #[test]

@@ -6,6 +6,7 @@ use yew::Reducible;
 use super::*;
 use crate::facts::path::LESSON_MINUTES;
 use crate::facts::variables::Variable;
+use crate::fixture::files;
 use crate::state::address::{Address, Asked, parse};
 use crate::state::{OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, State, Wanted};
 
@@ -150,20 +151,10 @@ fn a_link_leads_to_a_beat_and_other_actions_wait() {
     assert_eq!(same.run.view.hash, state.run.view.hash);
 }
 
-/// Returns the file names and the texts of all lessons and exercises.
-fn files() -> Vec<(String, String)> {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../static/lessons")).expect("a folder");
-    let files = folder.map(|file| file.expect("a file").path()).filter(|file| !file.ends_with("README.md"));
-    let name = |file: &std::path::Path| file.file_stem().expect("a name").to_string_lossy().into_owned();
-    let mut files = Vec::from_iter(files.map(|file| (name(&file), std::fs::read_to_string(&file).expect("a text"))));
-    files.sort();
-    files
-}
-
 #[test]
 fn the_map_has_the_minutes_of_each_lesson_without_its_optional_scenes() {
     let mut computed = Vec::new();
-    for (_, text) in files().iter().take(LESSON_MINUTES.len()) {
+    for (_, text) in files(Shelf::Lessons).iter().take(LESSON_MINUTES.len()) {
         let scenes = Lesson::read(text).expect("a lesson").path.expect("it has beats").into_scenes();
         computed.push(minutes(scenes.iter().filter(|scene| !scene.is_deeper)));
     }
@@ -178,7 +169,8 @@ fn open_at(text: &str, place: Option<(Shelf, String)>) -> Rc<State> {
 
 #[test]
 fn a_question_that_counts_hides_its_answer_and_a_revealed_one_is_wrong() {
-    let (name, text) = files().into_iter().find(|(name, _)| name.starts_with("13-")).expect("an exercise");
+    let (name, text) =
+        files(Shelf::Lessons).into_iter().find(|(name, _)| name.starts_with("13-")).expect("an exercise");
     for place in [Some((Shelf::Lessons, name)), None] {
         let asked = open_at(&text, place);
         assert!(asked.place.is_examining());
@@ -197,7 +189,7 @@ fn played(state: Rc<State>) -> Rc<State> {
 #[test]
 fn a_clicker_reaches_every_end_and_opens_every_card_that_a_lesson_asks_for() {
     let mut cards = 0;
-    for (name, text) in files() {
+    for (name, text) in files(Shelf::Lessons) {
         let mut state = played(open_at(&text, Some((Shelf::Lessons, name.clone()))));
         for _ in 0..200 {
             let lesson = taught(&state);
@@ -215,7 +207,7 @@ fn a_clicker_reaches_every_end_and_opens_every_card_that_a_lesson_asks_for() {
         assert!(taught(&state).ends() && taught(&state).beat + 1 == taught(&state).len(), "{name}");
     }
 
-    let asked: usize = files().iter().map(|(_, text)| text.matches(r#""text": "Open "#).count()).sum();
+    let asked: usize = files(Shelf::Lessons).iter().map(|(_, text)| text.matches(r#""text": "Open "#).count()).sum();
     assert!(cards == asked && cards > 0, "{cards} of {asked}");
 }
 
@@ -227,7 +219,8 @@ fn a_click_that_is_no_answer_opens_a_card_except_in_a_test() {
     assert_eq!(taught(&click(Rc::clone(&card))).card, Selection::Nothing);
     assert_eq!(taught(&after(card, [Turn::Back])).card, Selection::Nothing);
 
-    let (name, text) = files().into_iter().find(|(name, _)| name.starts_with("14-")).expect("an exercise");
+    let (name, text) =
+        files(Shelf::Lessons).into_iter().find(|(name, _)| name.starts_with("14-")).expect("an exercise");
     let text = text.replace(r#""say": ""#, r#""say": "See nextIndex. "#);
     for place in [Some((Shelf::Lessons, name)), None] {
         let test = click(open_at(&text, place));
@@ -306,7 +299,7 @@ fn saved(progress: &str) -> Wanted {
 
 #[test]
 fn every_beat_of_the_first_edition_opens_its_passage_by_link_time_and_saved_place() {
-    for ((name, text), starts) in files().into_iter().zip(editions::FIRST_EDITION) {
+    for ((name, text), starts) in files(Shelf::Lessons).into_iter().zip(editions::FIRST_EDITION) {
         let scenario = Scenario::from_json(&text).expect("a lesson");
         let steps = scenario.steps_of_beats();
         let state = open(&text, 0);
@@ -334,8 +327,9 @@ fn every_beat_of_the_first_edition_opens_its_passage_by_link_time_and_saved_plac
 
 #[test]
 fn the_exam_keeps_the_beats_to_which_links_lead() {
-    let counts =
-        Vec::from_iter(files().iter().skip(LESSON_MINUTES.len()).map(|(_, text)| taught(&open(text, 0)).len()));
+    let counts = Vec::from_iter(
+        files(Shelf::Lessons).iter().skip(LESSON_MINUTES.len()).map(|(_, text)| taught(&open(text, 0)).len()),
+    );
     assert_eq!(counts, [3, 3, 3, 3, 4, 3, 3, 3, 4, 4, 3, 3]);
 }
 

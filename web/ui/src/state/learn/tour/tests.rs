@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::*;
 use crate::facts::progress::Progress;
-use crate::fixture::{self, after, tour_file};
+use crate::fixture::{self, after, released, tour_file};
 use crate::picture::primer::Concept;
 use crate::picture::words::Word;
 use crate::state::learn::lesson::Turn;
@@ -26,11 +26,6 @@ fn turned(state: Rc<State>, turn: Turn) -> Rc<State> {
 
 fn json(name: &str) -> Value {
     serde_json::from_str(&tour_file(name)).expect("JSON")
-}
-
-fn released(name: &str) -> String {
-    let path = format!("{}/../../tests/released/{name}", env!("CARGO_MANIFEST_DIR"));
-    std::fs::read_to_string(path).expect("a sample")
 }
 
 /// The microseconds of a frame.

@@ -10,7 +10,7 @@ use raftarium_sim::{ClientId, Command, Op, Retries};
 use crate::facts::forms::presets::preset;
 use crate::facts::forms::{Field, Form, Value, settings};
 use crate::facts::names::leader;
-use crate::fixture::{after, at, start};
+use crate::fixture::{after, at, crash, start};
 use crate::state::{Action, PanelAction, PlaybackAction, RunAction, Speed, State};
 
 fn settled() -> Rc<State> {
@@ -26,12 +26,7 @@ fn undo_and_redo_move_in_time_and_keep_all_commands() {
     let start = settled();
     let crashed = after(
         Rc::clone(&start),
-        [
-            RunAction::Do(Command::Crash { server: NodeId(2) }).into(),
-            at(1_500),
-            RunAction::Do(Command::Pause { server: NodeId(3) }).into(),
-            at(2_000),
-        ],
+        [crash(2), at(1_500), RunAction::Do(Command::Pause { server: NodeId(3) }).into(), at(2_000)],
     );
     let once = after(Rc::clone(&crashed), [RunAction::Undo.into()]);
     assert!(!once.run.view.servers[2].paused && once.run.view.servers[1].role.is_none());
@@ -52,7 +47,6 @@ fn undo_and_redo_move_in_time_and_keep_all_commands() {
 #[test]
 fn after_undo_time_goes_on_without_the_action() {
     let is_up = |state: &State, id: usize| state.run.view.servers[id - 1].role.is_some();
-    let crash = |id| Action::from(RunAction::Do(Command::Crash { server: NodeId(id) }));
     for begin in [start(), settled()] {
         let later = |ms: u64| Action::from(PlaybackAction::Seek(begin.playback.now + Duration::from_millis(ms)));
         let ends = after(Rc::clone(&begin), [crash(2), later(500), crash(3), later(1_000)]);
@@ -78,7 +72,7 @@ fn after_undo_time_goes_on_without_the_action() {
 
 #[test]
 fn a_look_at_the_past_changes_nothing() {
-    let crashed = after(settled(), [RunAction::Do(Command::Crash { server: NodeId(2) }).into(), at(2_000)]);
+    let crashed = after(settled(), [crash(2), at(2_000)]);
     let again = after(
         crashed,
         [RunAction::Undo.into(), at(500), PlaybackAction::PlayOrPause.into(), PlaybackAction::Frame(90_000_000).into()],
@@ -113,10 +107,7 @@ fn a_new_server_gets_the_settings_of_the_others() {
 
 #[test]
 fn two_actions_at_the_same_moment_are_undone_one_by_one() {
-    let both = [
-        RunAction::Do(Command::Crash { server: NodeId(2) }).into(),
-        RunAction::Do(Command::Pause { server: NodeId(3) }).into(),
-    ];
+    let both = [crash(2), RunAction::Do(Command::Pause { server: NodeId(3) }).into()];
     let once = after(after(settled(), both), [RunAction::Undo.into()]);
     assert!(once.run.view.servers[1].role.is_none() && !once.run.view.servers[2].paused);
     let again = after(once, [RunAction::Redo.into()]);
