@@ -8,19 +8,14 @@ use raftarium_sim::{
     TraceEvent,
 };
 
-use crate::fixture::{after, leader};
-
-fn timeline(setup: Setup) -> Timeline {
-    Timeline::new(setup).unwrap()
-}
+use crate::fixture::{after, count, leader, server};
 
 fn put(client: u32, server: Option<NodeId>) -> Command {
     Command::Request { client: ClientId(client), server, op: Op::Put { key: "x".into(), value: "1".into() } }
 }
 
 fn losses(timeline: &Timeline, wanted: LossReason) -> usize {
-    let is = |what: &TraceEvent| matches!(what, TraceEvent::Lost { reason, .. } if *reason == wanted);
-    timeline.records().iter().filter(|record| is(&record.what)).count()
+    count(timeline, |what| matches!(what, TraceEvent::Lost { reason, .. } if *reason == wanted))
 }
 
 #[test]
@@ -104,13 +99,14 @@ fn a_request_may_still_get_an_answer_after_its_timeout() {
     timeline.dispatch(Command::HealAll).unwrap();
     timeline.advance(Duration::from_secs(2));
     let status = timeline.view().requests.remove(0).status;
-    assert!(matches!(status, RequestStatus::Answered { answer: Answer::Superseded { .. }, .. }), "{status:?}");
+    let RequestStatus::Answered { answer: Answer::Superseded { by, .. }, .. } = status else { panic!("{status:?}") };
+    assert_eq!(by, server(&timeline, old).log[1].id.term, "the answer names the term of the entry in its place");
 }
 
 #[test]
 fn a_request_does_not_change_the_random_election_timeouts() {
     let calm = after(Setup::default(), 1_000);
-    let mut other = timeline(Setup::default());
+    let mut other = Timeline::new(Setup::default()).unwrap();
     // A request draws random numbers only from the links between its client and the servers.
     other.schedule(Instant::from_millis(1), put(1, Some(NodeId(1)))).unwrap();
     other.seek(Instant::from_millis(250));

@@ -69,16 +69,6 @@ pub fn leaders(view: &View) -> Vec<&ServerView> {
     view.servers.iter().filter(|server| server.role == Some(Role::Leader)).collect()
 }
 
-/// What a server's log carries, in short: the term and the operation of each entry.
-#[must_use]
-pub fn log(server: &ServerView) -> Vec<String> {
-    let text = |entry: &raftarium_sim::EntryView| {
-        let op = entry.op.as_ref().map_or_else(|| "no-op".into(), ToString::to_string);
-        format!("{} {op}", entry.id.term)
-    };
-    server.log.iter().map(text).collect()
-}
-
 /// Lets events happen one by one until `wanted` holds.
 ///
 /// # Panics

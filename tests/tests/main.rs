@@ -11,7 +11,6 @@ mod layers;
 mod lessons;
 mod levels;
 mod mistakes;
-mod partition;
 mod plans;
 mod questions;
 mod quota;
