@@ -126,10 +126,10 @@ mod tests {
     use raftarium_sim::core::NodeId;
 
     use super::*;
-    use crate::fixture::{after, at, crash, start};
+    use crate::fixture::{after, at, crash, read_static, start};
     use crate::state::address::{Address, Asked, parse};
     use crate::state::learn::lesson::Turn;
-    use crate::state::{Action, OpenAction, PlaceAction, PlaybackAction, RunAction, State};
+    use crate::state::{Action, OpenAction, PlaceAction, PlaybackAction, RunAction, State, Table};
 
     const FAST_BACKUP: &str = include_str!("../../../../../static/scenarios/07-fast-backup.json");
     const FIGURE_8: &str = include_str!("../../../../../static/mistakes/01-commit-earlier-terms.json");
@@ -170,6 +170,12 @@ mod tests {
         assert_eq!(parse("#scenario=07-fast-backup&at=60.5"), Ok(Asked::Lesson(wanted)));
         let there = opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, Some(at));
         assert_eq!((there.playback.now, there.playback.playing, says(&there)), (at, false, says(&next)));
+    }
+
+    #[test]
+    fn a_scenario_about_tickets_shows_them_before_the_first_sale() {
+        let state = opened(Shelf::Scenarios, "41-last-tickets", &read_static("scenarios/41-last-tickets.json"), None);
+        assert!(state.panels.table == Table::Tickets);
     }
 
     #[test]

@@ -12,7 +12,9 @@ use crate::facts::names;
 use crate::facts::tasks::Task;
 use crate::state::learn::lesson::{Effect, Learning, Taught, Turn};
 use crate::state::pace::caption::{Caption, Moments};
-use crate::state::{About, Action, Extras, Opened, PanelAction, Place, RunAction, Selection, Shelf, State, Wanted};
+use crate::state::{
+    About, Action, Extras, Opened, PanelAction, Place, RunAction, Selection, Shelf, State, Table, Wanted,
+};
 
 /// The simulated time for which a settled cluster keeps running after its beat. That takes a minute.
 const RUNNING_ON: Duration = Duration::from_secs(3);
@@ -93,7 +95,11 @@ impl State {
     fn play_beat(&mut self, mut taught: Taught, seen: Option<Instant>) {
         let (Some(run), Some(&Beat { from, until, .. })) = (taught.run_of_beat(), taught.shown()) else { return };
         match Self::open(run, false) {
-            Ok(fresh) => self.replace_by(fresh),
+            Ok(mut fresh) => {
+                // The run of an early beat lacks the later commands, which decide the table of the whole scene.
+                fresh.panels.table = Table::of(&taught.scene().path.run);
+                self.replace_by(fresh);
+            }
             Err(error) => return self.complain(About::Address, format!("The lesson cannot be shown: {error}.")),
         }
 
