@@ -44,7 +44,7 @@ export function showScene(bench, scene, { source, blame, more = [] }) {
   const words = [
     ...(sentences.length > 0 ? [make("p", { class: "lead" }, sentences.join(" "))] : []),
     ...(kind === "departure" && sentence ? [quote(sentence)] : []),
-    ...questions.map((question) => make("p", { class: "question" }, question)),
+    ...(questions.length > 0 ? [make("p", { class: "question" }, questions.join(" "))] : []),
   ];
   say(title, [...words, ...bench.lineButton(line), ...more], looks);
 

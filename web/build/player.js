@@ -26,6 +26,8 @@ const FRAME_MAX = 100;
 const RATE = 0.1;
 /** The real time for a sentence of the story, in milliseconds. */
 const READING = 1_300;
+/** The longest real time between two sentences, in milliseconds. A long partition would otherwise take over a minute. */
+const SILENCE_MAX = 4_000;
 /** The real time from one moment of a scripted run to the next, in milliseconds. */
 const BEAT = 350;
 const ICONS = { Play: "M4 2.5v11L13 8z", Pause: "M3.5 3h3v10h-3zM9.5 3h3v10h-3z" };
@@ -154,11 +156,17 @@ export class Player {
     if (this.#waits > 0) return;
 
     const { steps, story, pace } = this.run;
-    const gap = (steps[this.place + 1]?.at ?? 0) - (steps[this.place]?.at ?? 0);
-    const now = this.#now + time * (this.#isScripted ? Math.max(gap, 0) / BEAT : RATE * pace);
+    const span = (/** @type {number} */ from, /** @type {number} */ to) =>
+      (steps[to]?.at ?? 0) - (steps[from]?.at ?? 0);
+    const told = story.find((place) => place > this.place) ?? this.last;
+    const silence = span(story.findLast((place) => place <= this.place) ?? 0, told);
+    const rate = this.#isScripted
+      ? Math.max(span(this.place, this.place + 1), 0) / BEAT
+      : Math.max(RATE * pace, silence / SILENCE_MAX);
+
+    const now = this.#now + time * rate;
     // Each gap of a script has its own rate.
     const end = this.#isScripted ? (steps[this.place + 1]?.at ?? now) : now;
-    const told = story.find((place) => place > this.place) ?? this.last;
     this.#reach(Math.min(now, end, steps[told]?.at ?? now), told);
 
     if (this.place === this.last) this.seek(this.last);
