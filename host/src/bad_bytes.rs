@@ -165,6 +165,8 @@ test_in_two_parts!(changed_logs);
 fn changed_snapshots(part: Part) {
     check("changed_snapshots", part, |dice| {
         let (state, log, has_checksum) = (snapshot(dice), after_snapshot(), !dice.one_in(4));
+        // A change can leave the bytes as they were. The state then still remembers the encoding that it came from.
+        let whole = applied(State::decode(&state).expect("it is undamaged"), &[], Encoding::Postcard);
         let file = if has_checksum {
             snapshot_file::with_checksum(change(dice, state))
         } else {
@@ -172,7 +174,6 @@ fn changed_snapshots(part: Part) {
         };
         write(&snapshot_path(Path::new(FOLDER), log.base), &file);
         Storage::create(Path::new(FOLDER), ID, &log).expect("a disk");
-        let whole = applied(State::default(), &entries(0), Encoding::Postcard);
         start().inspect(|(_, found)| assert!(has_checksum || *found == whole, "damage has changed the state")).is_some()
     });
 }
