@@ -11,7 +11,7 @@ import { record, start } from "./element/browser.mjs";
 import { importInstalled, installed, repository } from "./harness.mjs";
 
 /** The size limit of the element without the simulation, in bytes. */
-const SIZE_MAX = 24_100;
+const SIZE_MAX = 24_250;
 /** The size limit of the part that the element loads only for a whiteboard, in bytes. */
 const WHITEBOARD_SIZE_MAX = 2_600;
 
@@ -417,6 +417,17 @@ test("a paused element draws the commands of a script", async () => {
   assert.equal(await page.getByRole("button", { name: /^Restart S2/ }).count(), 1);
   await first(page, ({ simulation }) => simulation.seek(0));
   assert.equal(await page.getByRole("button", { name: /^Restart S2/ }).count(), 0);
+});
+
+test("a log that ends before the visible entries doesn't look empty", async () => {
+  const page = await browser.open("plain.html", { body: '<raft-cluster seed="42" paused></raft-cluster>' });
+  await first(page, ({ simulation }) => {
+    simulation.advance(1_000);
+    simulation.crash(simulation.leader);
+    for (let value = 0; value < 10; value += 1) simulation.write("x", `${value}`);
+    simulation.advance(5_000);
+  });
+  await page.getByText("ends with entry 1", { exact: true }).waitFor();
 });
 
 test("a browser's console prints the state of a simulation and of a server", async () => {

@@ -15,6 +15,8 @@ const { draw, enlarge } = await importInstalled("testing/plan.js");
 const { Judge } = await importInstalled("testing/raft/judge.js");
 const { Network } = await importInstalled("testing/raft/network.js");
 const { planOf, playPlan } = await importInstalled("testing/raft/run.js");
+const { sceneOf, STEPS_MAX } = await importInstalled("testing/raft/scene.js");
+const { Trace } = await importInstalled("testing/raft/trace.js");
 const { World } = await importInstalled("testing/world.js");
 
 const ours = (...changes) => compile(plant(solutionOf(7), changes));
@@ -86,8 +88,39 @@ for (const [name, [sentence, ...changes]] of Object.entries(MISTAKES)) {
 
     const story = cause.scene.story.map((place) => cause.scene.steps[place].words).join("\n");
     assert.match(story, sentence === "majority" ? /cuts off .* for \d{4} ms/ : /Clients send \d+ commands at once/);
+    assert.doesNotMatch(
+      story,
+      /^(S\d) gets a success.* commits .*\n\1 gets a success.* commits .*\n\1 gets a success/m,
+    );
   });
 }
+
+test("the story of a run with too many steps keeps its beginning", () => {
+  const options = optionsOf({ servers: 5 });
+  const commands = Array.from({ length: 200 }, () => ({ at: 600 }));
+  const plan = { ...planOf(1, options), faults: [], commands: [...commands, { at: 15_000 }] };
+  const { network } = playPlan(
+    { Raft: ours(), disk: "persisted", pace: 1, trace: new Trace("random") },
+    plan,
+    options,
+    () => true,
+  );
+  assert.ok(network.cluster.trace.steps.length > 2 * STEPS_MAX);
+
+  const { steps, story } = sceneOf({ kind: "held", title: "", sentences: [] }, network);
+  assert.equal(steps.length, STEPS_MAX);
+  assert.match(story.map((place) => steps[place].words).join(" "), /becomes the leader.* Clients send 200 commands/);
+});
+
+test("a leader that gives up on a silent peer is not told to call an election", async () => {
+  const Raft = ours(
+    ["lead() {", "$& this.heard = Array(10).fill(Date.now());"],
+    ["    if (reply.success)", "this.heard[from] = Date.now();$&"],
+    ["replicate(peer) {", "$& if (Date.now() - this.heard[peer] > 3000) return;"],
+  );
+  const { scene } = await new Judge(Raft).random(optionsOf({ runs: 10_000, servers: 3 }));
+  assert.match(scene.sentences.join(" "), /while (S\d) leads term \d+\. S\d gets no message from \1\.$/);
+});
 
 test("a run repeats at most 100 messages", () => {
   const plan = draw(3, { faults: ["repeats"], servers: 2 }, 0);

@@ -45,11 +45,14 @@ export function drawLogs(table, { servers }, options) {
 function row(server, indexes, command) {
   const name = nameOf(server);
   const role = roleOf(server);
+  const last = lastIndex(server);
+  // A log that ends before the first column would look empty.
+  const isBehind = last > 0 && last < indexes[0];
   return make(
     "div",
-    { class: "row", role: "img", "aria-label": `${name}: ${lastIndex(server)} entries, ${server.commitIndex} committed` },
+    { class: "row", role: "img", "aria-label": `${name}: ${last} entries, ${server.commitIndex} committed` },
     make("b", {}, name, make("small", {}, role === "follower" ? "" : role)),
-    ...indexes.map((index) => cell(server, index, command)),
+    ...(isBehind ? [make("small", {}, `ends with entry ${last}`)] : indexes.map((index) => cell(server, index, command))),
   );
 }
 

@@ -63,7 +63,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
         " ",
         caption,
       );
-      const feat = make("g", { "aria-hidden": true }, make("path", { d: "M-40 0H40" }), make("text", { y: 4 }));
+      const feat = make("g", { "aria-hidden": true }, make("path", { d: "M-48 0H48" }), make("text", { y: 4 }));
       set(group, { transform: `translate(${at})` });
       set(feat, { transform: `translate(${at[0]} ${at[1] - radius})` });
       return { group, at, timer, votes, majority, name, label, caption, feat };

@@ -67,6 +67,7 @@ circle,.divide{fill:none}
 .row{display:grid;grid-template-columns:clamp(4.2em,var(--name) + 1em,8em) repeat(var(--columns),minmax(1.35em,1fr));gap:4px;align-items:center;min-height:2.5em;padding-right:4px}
 b{overflow-wrap:anywhere}
 small{display:block;color:var(--dim);font-weight:400}
+.row>small{grid-column:2/-1}
 .head{min-height:0;color:var(--dim);text-align:center}
 .cell,.key{position:relative;display:grid;align-content:center;border:1.5px dashed var(--edge);border-radius:.45em;text-align:center}
 .cell{align-self:stretch;container-type:inline-size}

@@ -23,7 +23,7 @@ const OPTIONS = {
 };
 
 /** The two runs use the same names for servers, terms and entries, so a reader could take them for one story. */
-const ANOTHER_RUN = "Another run of the same code, from a fresh start, shows the harm of this mistake.";
+const ANOTHER_RUN = "Another run shows the harm of this mistake. It starts afresh, and can have other faults.";
 
 /** Returns the options with their defaults. @param {unknown} given @returns {import("./raft/run.js").Options} */
 export function optionsOf(given) {

@@ -71,6 +71,18 @@ function lengthOf(steps, { event, since }, pace) {
 }
 
 /**
+ * Shortens a long run by its earliest quiet steps, so that its story keeps its beginning.
+ *
+ * @param {Step[]} steps
+ * @param {(number | undefined)[]} events These events stay, too.
+ */
+function thinned(steps, events) {
+  const quiet = steps.filter(({ weight, event }) => weight === 0 && !events.includes(event));
+  const dropped = new Set(quiet.slice(0, Math.max(0, steps.length - STEPS_MAX)));
+  return steps.filter((step) => !dropped.has(step)).slice(-STEPS_MAX);
+}
+
+/**
  * Returns the places of the main steps, and says what the quiet ones among them change.
  *
  * @param {Step[]} steps
@@ -105,7 +117,7 @@ export function sceneOf(problem, { cluster, watch }, tells = "main") {
   const trace = /** @type {import("./trace.js").Trace} */ (cluster.trace);
 
   const end = tells === "all" ? trace.steps.length : lengthOf(trace.steps, problem, world.pace);
-  const steps = trace.steps.slice(Math.max(0, end - STEPS_MAX), end);
+  const steps = thinned(trace.steps.slice(0, end), [problem.cause?.event, ...related]);
   const placeOf = (/** @type {number | undefined} */ number) => {
     const place = steps.findIndex((step) => step.event === number);
     return place < 0 ? undefined : place;

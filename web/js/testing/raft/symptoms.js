@@ -74,7 +74,7 @@ const noPreVotes = ({ events }) =>
 
 /** @param {Outage} outage */
 function noElection({ all, events }) {
-  const event = all.findLast(({ handler }) => handler === "onTimeout");
+  const event = all.findLast(({ handler, after }) => handler === "onTimeout" && after.role !== "leader");
   return event && !events.some(callsElection)
     ? { words: `S${event.id} times out, but no server asks for votes`, event }
     : undefined;
@@ -172,6 +172,14 @@ function ignoresLeader({ events, lack: { server } }) {
   });
 }
 
+/** @param {Outage} outage */
+function hearsNoLeader({ events, lack: { server }, network }) {
+  const leader = network.leader();
+  const event = events.findLast(({ id }) => id === leader);
+  const hasHeard = events.some(({ id, got }) => id === server && got?.from === leader);
+  return server && event && !hasHeard ? { words: `S${server} gets no message from S${leader}`, event } : undefined;
+}
+
 /** Returns the last requests of the leader to the server that is behind. @param {Outage} outage */
 const lastRequests = ({ events, lack }) =>
   events.filter(({ id, answer }) => id === lack.server && answer?.call === "AppendEntries").slice(-RECURRING);
@@ -236,6 +244,7 @@ const SYMPTOMS = {
     freeVoterRefuses,
     tooFewVotes,
     noPreVotes,
+    hearsNoLeader,
     noElection,
   ],
   log: [leaderGivesUp, noTimer, noCandidate, needlessElection, notCopied],

@@ -69,6 +69,8 @@ export class Trace {
   /** The last step of each server. @type {Map<number, { look: Look, event: Event | undefined }>} */
   #last = new Map();
   #call = { event: 0, handler: "", given: [""], printed: [""], did: [""], isEarly: false };
+  /** The last step in which a leader has committed an entry. @type {Step | undefined} */
+  #commit;
   #kind;
 
   /** @param {"random" | "scripted"} kind In a scripted run, timers and messages wait for the script. */
@@ -115,6 +117,17 @@ export class Trace {
     const situation = { isEarly, given: call.given, last: last?.event?.after, showsAge: this.#kind === "random" };
     const told = event ? tell(event, situation) : { words: `S${machine.id} ${ending}.`, weight: 1 };
     this.#add(world, { ...call, ...told, result: result === undefined ? "" : show(result), code, server: look });
+    if (this.#kind === "random" && event?.after.role === "leader" && event.after.commit > event.before.commit) {
+      this.#noteCommit();
+    }
+  }
+
+  /** Of a leader's commits in a row, a story tells only the last one. A backlog would otherwise fill the story. */
+  #noteCommit() {
+    const step = this.steps.at(-1);
+    const earlier = this.steps.findLast((other) => other !== step && other.weight > 0);
+    if (earlier && earlier === this.#commit && earlier.server?.id === step?.server?.id) earlier.weight = 0;
+    this.#commit = step;
   }
 
   /** @param {World} world @param {Machine} machine */

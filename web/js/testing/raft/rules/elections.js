@@ -130,6 +130,7 @@ export class ElectionRules extends Rules {
     const wins = `becomes the leader of term ${after.term} with ${votes} of ${history.ids.length} votes`;
     /** @type {{ doubt: Name, question: string }[]} */
     const reasons = [];
+    if (got?.isPoll) reasons.push({ doubt: "count", question: "Does your code count a pre-vote as a vote?" });
     if (invalid) reasons.push({ doubt: "count", question: `Does your code count ${invalid}?` });
     if (this.#hadVotes)
       reasons.push({ doubt: "newCount", question: "Does your code start a new count in each election?" });

@@ -192,9 +192,11 @@ export class LeaderRules extends Rules {
 
     // The leader is not to blame if a follower has acknowledged entries that don't fit its log.
     const reign = witness.history.reigns.get(after.term);
-    if (reign?.id !== id || index <= (reign.held[peer] ?? 0) || witness.watch.isBroken("previous")) return;
+    const held = reign?.held[peer] ?? 0;
+    if (reign?.id !== id || index <= held || witness.watch.isBroken("previous")) return;
 
-    const did = `has matchIndex[${peer}] = ${index}, but S${peer} has not acknowledged this entry in term ${after.term}`;
+    const acknowledged = held > 0 ? `no entry after ${held}` : "no entry";
+    const did = `has matchIndex[${peer}] = ${index}, but S${peer} has acknowledged ${acknowledged} in term ${after.term}`;
     if (before.role !== "leader" || index === before.matches[peer]) witness.departs("indexes", did);
     else if (witness.hasLateReply) witness.departs("lateReplies", `${did}. ${AFTER_LATE_REPLY}`);
     else witness.departs("advance", did);
