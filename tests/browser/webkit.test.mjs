@@ -55,11 +55,11 @@ describe("in WebKit", { skip: !process.env.CI && lacksWebKit }, () => {
     for (const [width, height] of [[1920, 1080], [1440, 900], [1280, 720]]) {
       await browser.resize(width, height);
       const look = () => {
-        const logs = document.querySelector(".panel.log");
-        const expected = 1.88 * Math.min(innerWidth / 1920, innerHeight / 1080);
-        return Math.abs(Number(getComputedStyle(logs).zoom) - expected) < 0.01 && document.documentElement.scrollHeight <= innerHeight;
+        const cells = [...document.querySelectorAll(".panel.log .cell")].map((cell) => cell.getBoundingClientRect());
+        const fits = ({ height: own, right, bottom }) => own > innerHeight / 12 && right <= innerWidth && bottom <= innerHeight;
+        return cells.length > 0 && cells.every(fits) && document.documentElement.scrollHeight <= innerHeight;
       };
-      await eventually(`the zoom fits ${width}×${height}`, () => browser.evaluate(look));
+      await eventually(`the logs fill ${width}×${height}`, () => browser.evaluate(look));
     }
   });
 });
