@@ -27,7 +27,7 @@ export const UNSAFE = [
   ["votes carry over to the next election", 2, ["this.votes = new", "this.votes ??= new"]],
   ["half of the votes win", 2, ["count > (this.peers.length + 1) / 2", "count > this.peers.length / 2"]],
   ["two votes always win", 2, ["this.isMajority(this.votes.size)", "this.votes.size >= 2"]],
-  ["two votes win after five elections", 2, ["this.isMajority(this.votes.size)", "$& || (this.tries > 5 && this.votes.size > 1)"], ["this.currentTerm += 1;", "$& this.tries = (this.tries ?? 0) + 1;"]],
+  ["two votes win after five lost elections in a row", 2, ["this.isMajority(this.votes.size)", "$& || (this.tries > 5 && this.votes.size > 1)"], ["this.currentTerm += 1;", "$& this.tries = (this.tries ?? 0) + 1;"], ["this.currentTerm = term;", "$& this.tries = 0;"], ["lead() {", "$& this.tries = 0;"]],
   ["a leader without replies steps down and clears its vote", 3, ["onTimeout() {", `$& if (this.role === "leader" && ++this.silence > 6) { this.role = "follower"; this.votedFor = null; return this.wait(); }`], ["lead() {", "$& this.silence = 0;"], ["onAppendEntriesReply(from, request, reply) {", "$& this.silence = 0;"]],
   ["a leader stays in a higher term", 2, ['this.role = "follower";', 'if (this.role !== "leader") $&']],
   ["a heartbeat clears the vote", 3, [FOLLOW, "$& this.votedFor = null;"]],
