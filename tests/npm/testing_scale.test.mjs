@@ -1,11 +1,13 @@
 // The scale of random runs: large runs find more mistakes, and neither they nor repeated messages fail a correct Raft.
 
 import assert from "node:assert/strict";
+import path from "node:path";
 import { test } from "node:test";
+import { pathToFileURL } from "node:url";
 
 import { Server, testRaft } from "raftarium/testing";
 
-import { importInstalled } from "./harness.mjs";
+import { importInstalled, repository } from "./harness.mjs";
 import { compile, errorOf, solutionOf } from "./own_rafts.mjs";
 import { plant } from "./planted.mjs";
 import { seeds } from "./seeds.mjs";
@@ -131,6 +133,24 @@ test("a run repeats at most 100 messages", () => {
   let copies = -1_000;
   for (let sent = 0; sent < 1_000; sent += 1) world.send(1, 2, () => (copies += 1));
   assert.ok(plan.faults.length > 1 && copies > 90 && copies <= 100, `${copies} copies`);
+});
+
+test("an attack by hand repeats every message", async () => {
+  const { Live } = await import(pathToFileURL(path.join(repository, "web/build/sandbox/live.js")).href);
+  const Base = (await import(pathToFileURL(path.join(repository, "web/js/testing/server.js")).href)).Server;
+  const code = plant(solutionOf(7), [["this.setTimer(50)", "this.setTimer(10)"]]);
+  const live = new Live(new Function("Server", `${code}; return Raft;`)(Base), {
+    seed: 1,
+    servers: 5,
+    step: 7,
+    pace: 1,
+  });
+  const leader = live.advance([], 1_000).news.steps.findLast(({ server }) => server?.role === "leader").server.id;
+
+  // The last 100 ms of the fault still have copies, although it has made hundreds by then.
+  live.advance([{ type: "repeats", server: leader }], 1_500);
+  const { packets } = live.advance([], 1_590).news;
+  assert.ok(packets.some(({ sent, arrives }) => sent > 1_500 && arrives - sent > 50));
 });
 
 test("cancelled timers are no flood", () => {

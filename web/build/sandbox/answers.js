@@ -63,7 +63,7 @@ const finding = {
 const scene = shape({
   ...finding,
   kind: text(40),
-  questions: list(words, 6),
+  questions: list(words, 7),
   servers: whole(2, SERVERS_MAX),
   faults: number,
   pace,

@@ -15,18 +15,8 @@ import { names } from "../../js/testing/world.js";
  *   | { type: "healAll" | "write" }} Move
  */
 
-/**
- * A fault of the messages. At the usual pace, it outlasts an election, and so does a late message. Heartbeats and a
- * person's commands need fewer copies than its limit, which would otherwise change the attacks in links.
- */
-const TROUBLE = /** @type {const} */ ({
-  at: 0,
-  lasts: 600,
-  prefersLeader: false,
-  strength: 0.7,
-  side: "both",
-  copies: 400,
-});
+/** A fault of the messages. At the usual pace, it outlasts an election, and so does a late message. */
+const TROUBLE = /** @type {const} */ ({ at: 0, lasts: 600, prefersLeader: false, strength: 0.7, side: "both" });
 
 export class Live {
   #trace = new Trace("random");

@@ -14,7 +14,8 @@ import { between, oneOf, randomOf } from "./random.js";
  * @property {boolean} prefersLeader Whether the leader takes its place, if there is one.
  * @property {number} strength From 0 to 1: the size of a group, the share of lost messages, or the length of a delay.
  * @property {"to" | "from" | "both"} side The affected messages of the server.
- * @property {number} [copies] The largest number of messages that the fault `repeats` copies.
+ * @property {number} [copies] The largest number of messages that the fault `repeats` copies. An attack by hand has
+ *   no limit, because its link must always play the same run.
  * @property {boolean} [stays] Whether a crashed server stays down, so that the others must make progress without it.
  * @property {boolean} [isMidway] Whether a crash waits for a handler in which a send or a save comes before a save.
  */

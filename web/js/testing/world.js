@@ -152,14 +152,14 @@ export class World {
         cluster.note(`The network reaches ${names(group)} again.`, 0);
       };
     }
-    const { copies = 0 } = fault;
+    const { copies = Infinity } = fault;
     const trouble = { fault, id, random: randomOf(this.seed, 2, fault.victim), copies };
     const messages = `messages ${side === "both" ? "to and from" : side} S${id}`;
     const late = `up to ${delayOf(fault, this.pace)} ms`;
     const words = {
       loss: `${messages} get lost`,
       delays: `${messages} are ${late} late`,
-      repeats: `the first ${copies} ${messages} arrive twice, ${late} apart`,
+      repeats: `${fault.copies ? `the first ${copies} ` : ""}${messages} arrive twice, ${late} apart`,
     };
     this.#troubles.add(trouble);
     cluster.note(`For ${lasts} ms, ${words[kind]}.`);
