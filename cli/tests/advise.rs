@@ -108,7 +108,7 @@ fn wrong_options_are_refused_with_the_reason() {
         ("--voters 1,2,3 --zone a=1 --zone b=1", "S1 can't be in the zones a and b"),
         ("--voters 1,2,3 --replace 1=2", "S2 votes already"),
         ("--voters 1,2,2", "the membership lists S2 twice"),
-        ("--voters 1,2 --for zookeeper", "must be etcd or consul"),
+        ("--voters 1,2 --for zookeeper", "must be etcd, consul, nomad or vault"),
         ("--voters a,b,c --replace a --for etcd", "etcd needs the address of the new server"),
     ] {
         let output = run(options, b"");
@@ -138,7 +138,7 @@ fn a_cluster_without_a_majority_gets_the_way_out() {
 fn the_way_out_states_its_conditions() {
     for (options, input, words) in [
         ("--down infra2,infra3", ETCD, "The data of infra1 must be intact"),
-        ("--voters 1,2,3 --down 2,3", "", "An older list will do if the members haven't changed"),
+        ("--voters 1,2,3 --down 2,3", "", "--for nomad or --for vault to get the commands"),
     ] {
         let said = run(options, input.as_bytes()).text();
         assert!(said.contains(words), "{options}: {said}");
@@ -336,8 +336,8 @@ fn the_answer_follows_the_state_of_the_cluster() {
         (status(leader, r#""errors":["etcdserver: no leader"]"#), 1, "no", "that have no leader"),
         (status("\"raftTerm\":2", r#""errors":["memberID:1 alarm:NOSPACE "]"#), 1, "no", "alarm NOSPACE"),
         (status("\"raftTerm\":2", r#""errors":["something new"]"#), 4, "unknown", "reports `something new`"),
-        (status(leader, r#""leader":18249187646912138824"#), 4, "unknown", "--cluster"),
-        (format!("{ETCD}\n{first}"), 4, "unknown", "--cluster"),
+        (status(leader, r#""leader":18249187646912138824"#), 4, "unknown", "--endpoints=URL1,"),
+        (format!("{ETCD}\n{first}"), 4, "unknown", "--endpoints=URL1,"),
         (row("false, false, 3, 17, 17, etcdserver: no leader"), 1, "no", "that have no leader"),
         (row("true, false, 3, 17, 17, memberID:1 alarm:CORRUPT "), 1, "no", "1. Check that the servers' data differs"),
         (CONSUL.replace("leader  ", "follower"), 1, "no", "that have no leader"),

@@ -11,6 +11,7 @@ mod join;
 mod output;
 mod pasted;
 mod program;
+mod recovery;
 mod rehearse;
 mod released;
 mod stored;

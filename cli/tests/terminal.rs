@@ -162,7 +162,7 @@ fn bash_completes_commands_options_and_values() {
         ("raftarium fuzz --st", "--stop-after"),
         ("raftarium fuzz --profile sl", "slow-disks"),
         ("raftarium fuzz --mistake vote", "vote-before-durable"),
-        ("raftarium advise --for ", "etcd consul"),
+        ("raftarium advise --for ", "etcd consul nomad vault"),
         ("raftarium bench el", "elections"),
     ] {
         let mut bash = Command::new("bash");

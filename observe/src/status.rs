@@ -5,10 +5,11 @@
 //!
 //! `paste` finds the rows, and `servers` merges them into one state for each server. `trouble` and `contradiction`
 //! judge the whole cluster, and `summary` words the result. None of this needs the list of members. The list only adds
-//! the voters, without which no step may change data or members.
+//! the voters, without which no step may change data or members. `replacement` has the steps for damaged members.
 
 mod contradiction;
 mod paste;
+mod replacement;
 mod servers;
 mod summary;
 mod text;
@@ -16,12 +17,17 @@ mod trouble;
 
 pub use contradiction::Contradiction;
 use paste::Paste;
+pub use replacement::replacement;
 pub use servers::{Server, State};
 pub use summary::Summary;
 pub use text::{is_control, plain};
 pub use trouble::Trouble;
 
 use crate::Software;
+
+/// The usual ports of Raft, as the ends of addresses.
+const CONSUL_PORT: &str = ":8300";
+const NOMAD_PORT: &str = ":4647";
 
 /// The program whose output describes the cluster. Nomad prints the same lists as Consul.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -112,13 +118,26 @@ impl Survey {
         // Nomad's names end with a region, and it doesn't use Consul's port.
         let has_regions = self.servers.iter().any(|server| server.region.is_some());
         let has_dots = self.servers.iter().any(|server| server.name.contains('.'));
-        let has_other_ports = self.servers.iter().all(|server| !server.address.ends_with(":8300"));
+        let has_other_ports = self.servers.iter().all(|server| !server.address.ends_with(CONSUL_PORT));
 
         match self.source {
             Source::Etcd => Software::Etcd,
             Source::Vault => Software::Vault,
             Source::Consul if has_regions || self.has_list && has_dots && has_other_ports => Software::Nomad,
             Source::Consul => Software::Consul,
+        }
+    }
+
+    /// Whether the rows can come from this program. Consul and Nomad print the same lists, so only the other
+    /// program's usual port rules out one of them.
+    pub fn fits(&self, software: Software) -> bool {
+        let lacks_port = |port| self.servers.iter().all(|server| !server.address.ends_with(port));
+
+        match software {
+            Software::Etcd => self.source == Source::Etcd,
+            Software::Vault => self.source == Source::Vault,
+            Software::Consul => self.source == Source::Consul && lacks_port(NOMAD_PORT),
+            Software::Nomad => self.source == Source::Consul && lacks_port(CONSUL_PORT),
         }
     }
 
@@ -133,6 +152,8 @@ fn source(paste: &Paste) -> Result<Source, Unreadable> {
 
     // Consul often runs beside Vault or etcd, so its `members` count only if there is no other output.
     let of_gossip = (!paste.gossip.is_empty()).then_some(Source::Consul);
-    let source = sources.next().or(of_gossip).ok_or(Unreadable::NoRows)?;
+    // Without a leader, Vault prints no rows at all, so its error is the only sign of it.
+    let of_error = paste.without_leader.filter(|source| *source == Source::Vault);
+    let source = sources.next().or(of_gossip).or(of_error).ok_or(Unreadable::NoRows)?;
     if sources.all(|other| other == source) { Ok(source) } else { Err(Unreadable::Mixed) }
 }

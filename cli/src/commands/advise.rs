@@ -30,7 +30,12 @@ and --restart. IDS are numbers, names or IDs with commas: 1,2,3. Exits with 1 if
 contradict each other or if there is no safe plan, and with 4 if it can't tell.";
 
 const EXAMPLES: &[(&str, &str)] = &[
-    ("See who leads, and whether there is an alarm", "etcdctl endpoint status --cluster | raftarium advise"),
+    (
+        "See who leads, and whether there is an alarm",
+        "etcdctl --endpoints=a:2379,b:2379 endpoint status 2>&1 | raftarium advise",
+    ),
+    ("Recover a cluster that has lost its majority", "raftarium advise --voters a,b,c --down b,c --for vault"),
+    ("Replace a server that has damaged data", "raftarium advise --voters a,b,c --down c --for nomad"),
     (
         "See whether the loss of a zone would stop writes",
         "raftarium advise --voters 1,2,3,4,5 --zone a=1,2 --zone b=3,4 --zone c=5",
@@ -79,7 +84,7 @@ struct Report {
     /// The reason if there is no plan.
     #[serde(skip_serializing_if = "Option::is_none")]
     error: Option<String>,
-    /// The way out if a majority is lost.
+    /// The way out if a majority is lost, or with `--for` if fewer servers are down.
     #[serde(flatten)]
     recovery: Recovery,
     /// The steps against an alarm.
@@ -128,7 +133,7 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
 
 /// Returns the reason why rows without a list of members get no plan.
 pub(super) fn missing_list(survey: &Survey) -> String {
-    format!("a plan needs the list of members. Add the output of `{}`", survey.list_command())
+    format!("a plan needs the list of members. {}", survey.way_to_voters())
 }
 
 /// Returns the exit code for a question that can't be answered. A fault in the rows matters more than that.
@@ -164,7 +169,7 @@ fn summarize(survey: &Survey, options: &Options) -> Exit {
     if options.json {
         say::json(&report);
     } else {
-        print(&report, options.description.system, None);
+        print(&report, options.description.script(), None);
     }
     exit
 }
@@ -183,20 +188,28 @@ fn advise(cluster: &Cluster, goal: Option<&Goal>, options: &Options) -> Result<E
     };
     let steps: &[Step] = plan.as_ref().map_or(&[], |plan| &plan.steps);
     script::check_addresses(cluster, steps)?;
-    let commands = match options.description.system {
+    let commands = match options.description.script() {
         Some(system) => script::commands(cluster, system, steps)?,
         None => Vec::new(),
     };
     let restarts = matches!(goal, Some(Goal::Restarts(_))) && error.is_none();
     let is_lost = cluster.has_lost_majority(&status) && trouble.is_none();
-    let recovery = if is_lost && !restarts { Recovery::new(cluster, &status) } else { Recovery::default() };
+    let needs_new_cluster = is_lost && !restarts;
+    let asks_for_commands = options.description.system.is_some() && goal.is_none();
+    let recovery = if needs_new_cluster {
+        Recovery::of_majority(cluster, &status)
+    } else if asks_for_commands && trouble.is_none() && !losses.has_stopped() {
+        Recovery::of_minority(cluster, &status)
+    } else {
+        Recovery::default()
+    };
     let remedy = cluster.survey.as_ref().map(Survey::remedy).filter(|steps| !steps.is_empty());
     let mut remarks = cluster.remarks(&status);
     let next = trouble.as_ref().or((losses.has_stopped() && !is_lost && !restarts).then_some(&Trouble::NoMajority));
     remarks.extend(next.map(|trouble| trouble.next().to_owned()));
     let exit = match next {
         Some(Trouble::Unknown(_)) => Exit::Unknown,
-        None if error.is_none() && recovery.is_empty() => Exit::Fine,
+        None if error.is_none() && !needs_new_cluster => Exit::Fine,
         _ => Exit::Found,
     };
     let report = Report {
@@ -232,7 +245,7 @@ fn advise(cluster: &Cluster, goal: Option<&Goal>, options: &Options) -> Result<E
             }
             _ => None,
         };
-        print(&report, options.description.system, afterwards.as_deref());
+        print(&report, options.description.script(), afterwards.as_deref());
     }
     Ok(exit)
 }

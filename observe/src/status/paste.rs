@@ -21,6 +21,8 @@ const COMMANDS: [&str; 5] = ["member list", "endpoint status", "list-peers", "et
 const DEFAULT_ENDPOINT: &str = "127.0.0.1:2379";
 /// The errors with which a command says that its server has no leader. Nomad has the same error as Consul.
 const NO_LEADER: [(&str, Source); 2] = [("No cluster leader", Source::Consul), ("etcdserver: no leader", Source::Etcd)];
+/// Vault's error has several lines. This is the last one if its server has no leader.
+const NO_LEADER_OF_VAULT: &str = "* local node not active but active cluster node not found";
 /// The number of characters with which an error quotes a line.
 const QUOTED: usize = 60;
 
@@ -174,6 +176,8 @@ impl Paste {
             self.is_disarmed = false;
             let source = NO_LEADER.iter().find(|(error, _)| line.contains(error)).map(|(_, source)| *source);
             self.without_leader = source.or(self.without_leader);
+        } else if line == NO_LEADER_OF_VAULT {
+            self.without_leader = Some(Source::Vault);
         }
 
         if let Some(rest) = line.strip_prefix("Failed to get the status of endpoint ") {

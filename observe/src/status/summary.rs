@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::trouble::leaderless_regions;
+use super::trouble::{STATUS_OF_ETCD, leaderless_regions};
 use super::{Contradiction, Server, Source, State, Survey, Trouble};
 use crate::explain::model::words::{count, list};
 use crate::{DataFault, Software, Step, repair};
@@ -37,11 +37,14 @@ impl Survey {
         let next = trouble.as_ref().filter(|trouble| self.has_list || !matches!(trouble, Trouble::Unknown(_)));
         remarks.extend(next.map(|trouble| trouble.next().to_owned()));
         if !self.has_list {
-            remarks.push(format!(
-                "The cluster may have other voters than these rows show. To learn how many servers you can lose, add \
-                 the list of members from `{}`.",
-                self.list_command()
-            ));
+            let purpose = match trouble {
+                Some(Trouble::NoLeader) => "For that, `advise` needs all voters",
+                _ => {
+                    "The cluster may have other voters than these rows show. To learn how many servers you can lose, \
+                      `advise` needs all of them"
+                }
+            };
+            remarks.push(format!("{purpose}. {}.", self.way_to_voters()));
         }
 
         let verdict = trouble.map(|trouble| trouble.says()).filter(|verdict| *verdict != headline);
@@ -53,18 +56,38 @@ impl Survey {
         match self.trouble() {
             Some(trouble @ (Trouble::Alarm(_) | Trouble::Contradiction(_))) => trouble.says(),
             Some(trouble) if self.servers.is_empty() && self.source == Source::Etcd => trouble.says(),
+            Some(Trouble::NoLeader) if self.servers.is_empty() && self.source == Source::Vault => {
+                "The server that you have asked has no leader.".to_owned()
+            }
             _ => self.rows(),
         }
     }
 
-    /// Returns the command that prints the list of members. Without `-stale`, it would need a leader.
-    pub fn list_command(&self) -> &'static str {
-        match self.software() {
-            Software::Etcd if self.is_talos => "talosctl etcd members",
-            Software::Etcd => "etcdctl member list -w json",
-            Software::Consul => "consul operator raft list-peers -stale",
-            Software::Nomad => "nomad operator raft list-peers -stale",
-            Software::Vault => "vault operator raft list-peers",
+    /// Says how to tell `advise` the voters, without a full stop. Unless the rows show that the cluster works, it names
+    /// a way that needs no leader.
+    pub fn way_to_voters(&self) -> String {
+        let software = self.software();
+        let (list, program) = match software {
+            Software::Etcd if self.is_talos => ("talosctl etcd members", "etcd"),
+            Software::Etcd => ("etcdctl member list -w json", "etcd"),
+            Software::Consul => ("consul operator raft list-peers -stale", "consul"),
+            Software::Nomad => ("nomad operator raft list-peers -stale", "nomad"),
+            Software::Vault => ("vault operator raft list-peers", "vault"),
+        };
+        let add_list = format!("Add the list of members from `{list}`");
+        let by_hand = format!(
+            "the voters and the lost servers with `raftarium advise --voters A,B,C --down B,C --for {program}`"
+        );
+
+        // Vault and etcd 3.5 print their lists only with a leader, and have no option against that.
+        let list_needs_leader = matches!(software, Software::Etcd | Software::Vault);
+        match self.fault {
+            None | Some(Trouble::Alarm(_)) => add_list,
+            _ if self.is_talos => {
+                format!("{add_list}. If that fails, follow the guide \"Disaster Recovery\" in the manual of Talos")
+            }
+            Some(Trouble::NoLeader) if list_needs_leader => format!("Name {by_hand}"),
+            _ => format!("{add_list}. If that fails without a leader, name {by_hand}"),
         }
     }
 
@@ -103,7 +126,7 @@ impl Survey {
                 remarks.extend(self.blind_spot().filter(|_| known_down.is_empty() || self.is_live));
             }
             Some(Trouble::NoLeader) if self.source != Source::Etcd => {
-                let view = "This list is the view of one server, which may be cut off. Ask the others, too.";
+                let view = "This is the view of one server, which may be cut off. Ask the others, too.";
                 remarks.push(view.to_owned());
             }
             Some(_) => {}
@@ -114,14 +137,15 @@ impl Survey {
     /// Returns what rows without any trouble can hide, and the command that shows it.
     fn blind_spot(&self) -> Option<String> {
         if self.may_hide_alarm() {
-            let alarms = "Before etcd 3.5, the health check ignores alarms, which stop writes. To see them, add the \
-                          output of `etcdctl endpoint status --cluster -w json`.";
-            return Some(alarms.to_owned());
+            return Some(format!(
+                "Before etcd 3.5, the health check ignores alarms, which stop writes. To see them, add the output of \
+                 `{STATUS_OF_ETCD}`."
+            ));
         }
 
         let command = match self.software() {
             Software::Etcd if self.is_talos => "talosctl etcd status",
-            Software::Etcd => "etcdctl endpoint status --cluster -w json",
+            Software::Etcd => STATUS_OF_ETCD,
             Software::Consul => "consul members",
             Software::Nomad => "nomad server members",
             Software::Vault => "vault operator raft autopilot state",

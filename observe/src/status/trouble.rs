@@ -27,13 +27,15 @@ pub enum Trouble {
 /// The alarms of etcd, the gravest first.
 const ALARMS: [DataFault; 2] = [DataFault::Differs, DataFault::Full];
 const DISAGREE: &str = "the outputs disagree about the leader. Run both commands again";
-const ASK_ALL: &str = "Ask all servers with `etcdctl endpoint status --cluster -w json`";
+/// Asks the servers of etcd for their status. With `--cluster` instead, it would need a leader from etcd 3.5 on.
+pub(super) const STATUS_OF_ETCD: &str = "etcdctl --endpoints=URL1,URL2,URL3 endpoint status -w json";
 const ASK_ALL_OF_TALOS: &str = "Ask all control plane nodes with `talosctl etcd status --nodes`";
 
 pub(super) fn find(paste: &Paste, survey: &Survey) -> Option<Trouble> {
     let trouble = match (survey.source, paste.best_list()) {
         (Source::Etcd, _) => of_etcd(paste, survey),
         (_, Some(members)) => of_peers(members, paste, survey),
+        (Source::Vault, None) => Some(Trouble::NoLeader),
         (_, None) => of_gossip(survey),
     };
 
@@ -99,7 +101,8 @@ fn of_etcd(paste: &Paste, survey: &Survey) -> Option<Trouble> {
     } else {
         return None;
     };
-    Some(Trouble::Unknown(format!("{reason}. {}", if survey.is_talos { ASK_ALL_OF_TALOS } else { ASK_ALL })))
+    let ask = if survey.is_talos { ASK_ALL_OF_TALOS } else { &format!("Ask all servers with `{STATUS_OF_ETCD}`") };
+    Some(Trouble::Unknown(format!("{reason}. {ask}")))
 }
 
 /// Whether answers without a list of members show a majority.

@@ -1,5 +1,6 @@
 //! The cluster of an operator: its servers, with their names, IDs and addresses.
 
+use raftarium_observe::Software;
 use raftarium_observe::status::{Source, Survey};
 use raftarium_ops::{Advisor, ClusterStatus, PlanError, ServerStatus, Step};
 use raftarium_sim::core::{Change, Membership, NodeId, Transition};
@@ -12,13 +13,17 @@ use crate::text::plain;
 pub(crate) enum System {
     Etcd,
     Consul,
+    Nomad,
+    Vault,
 }
 
-impl From<System> for Source {
+impl From<System> for Software {
     fn from(system: System) -> Self {
         match system {
             System::Etcd => Self::Etcd,
             System::Consul => Self::Consul,
+            System::Nomad => Self::Nomad,
+            System::Vault => Self::Vault,
         }
     }
 }
@@ -60,7 +65,8 @@ pub(crate) struct Cluster {
     pub(super) witnesses: Vec<NodeId>,
     pub(super) leader: Option<NodeId>,
     pub(super) learners_max: Option<usize>,
-    pub(super) source: Option<Source>,
+    /// The program that --for names, or else that of the list of members.
+    pub(super) software: Option<Software>,
     /// The pasted rows, unless options describe the cluster.
     pub(super) survey: Option<Survey>,
     /// The servers that are down because the operator says so.
@@ -75,6 +81,11 @@ fn number(text: &str) -> Option<u64> {
     digits.parse().ok().filter(|_| digits.bytes().all(|byte| byte.is_ascii_digit()))
 }
 
+/// Whether `long` is `short` with a region of Nomad at its end.
+fn adds_region(long: &str, short: &str) -> bool {
+    long.rsplit_once('.').is_some_and(|(name, _)| name == short)
+}
+
 /// Whether `text` can name a new server.
 fn is_name(text: &str) -> bool {
     let known = |c: char| c.is_alphanumeric() || "-_.:/@[]".contains(c);
@@ -84,7 +95,7 @@ fn is_name(text: &str) -> bool {
 impl Cluster {
     /// Returns the cluster in a list of members.
     pub(super) fn of_list(survey: Survey) -> Self {
-        let mut cluster = Self { source: Some(survey.source), ..Self::default() };
+        let mut cluster = Self { software: Some(survey.software()), ..Self::default() };
 
         for server in &survey.servers {
             let id = cluster.add(Server {
@@ -162,15 +173,25 @@ impl Cluster {
                 || !id.is_empty() && (id == hex || decimal.as_ref() == Some(&id))
                 || !text.is_empty() && (server.address == text || server.clients.iter().any(|client| client == text))
         };
-        let mut found = self.servers.iter().filter(|(_, server)| names(server) && !server.is_reborn).map(|(id, _)| *id);
-        let first = found.next();
-        if found.next().is_some() {
+        let mut found = self.those(names);
+
+        // Nomad's lists add the region to each name, and its logs and settings don't: `s5.global` is `s5`.
+        if found.is_empty() && self.software == Some(Software::Nomad) {
+            found = self.those(|server| adds_region(&server.name, text) || adds_region(text, &server.name));
+        }
+
+        if found.len() > 1 {
             let text = plain(text);
             return Err(Error::Usage(format!(
                 "{option} names `{text}`, but several servers have this name. Use an ID"
             )));
         }
-        Ok(first)
+        Ok(found.first().copied())
+    }
+
+    /// Returns the servers that match, among those that an option can name.
+    fn those(&self, matches: impl Fn(&Server) -> bool) -> Vec<NodeId> {
+        self.servers.iter().filter(|(_, server)| matches(server) && !server.is_reborn).map(|(id, _)| *id).collect()
     }
 
     /// Returns a free name for the successor of a server.
@@ -257,10 +278,10 @@ impl Cluster {
     /// Returns an advisor that knows the limits of the system.
     pub(super) fn advisor<'a>(&self, status: &'a ClusterStatus) -> Advisor<'a> {
         let advisor = status.advisor().witnesses(self.witnesses.iter().copied());
-        let usual = self.source.map(|source| match source {
-            Source::Etcd => 1,
+        let usual = self.software.map(|software| match software {
+            Software::Etcd => 1,
             // Consul has no limit. It makes learners voters by itself, so the plan adds them one by one.
-            Source::Consul | Source::Vault => self.learners.len() + 1,
+            _ => self.learners.len() + 1,
         });
         match self.learners_max.or(usual) {
             Some(max) => advisor.learners_max(max),

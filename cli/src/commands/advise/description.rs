@@ -4,8 +4,8 @@ use std::convert::Infallible;
 use std::path::PathBuf;
 
 use clap::ArgAction;
-use raftarium_observe::status::{Source, Survey, Trouble, Unreadable};
-use raftarium_observe::{Log, explain};
+use raftarium_observe::status::{Survey, Trouble, Unreadable};
+use raftarium_observe::{Log, Software, explain};
 use raftarium_sim::core::{Membership, NodeId};
 use raftarium_sim::swarm::operator::Goal;
 
@@ -17,9 +17,9 @@ use crate::values;
 /// The largest file, in bytes. It has room for 10,000 rows of `consul members -detailed`. Parsing needs several copies.
 const TEXT_MAX: usize = 16_000_000;
 /// Names the inputs of `advise`.
-const WANTED: &str = "Use the output of `etcdctl member list -w json`, `etcdctl endpoint status --cluster -w json`, or \
-`operator raft list-peers` of Consul, Nomad or Vault. Without a majority, these print nothing: add `--consistency=s` \
-(etcd 3.6) or `-stale` (Consul, Nomad), or describe the cluster with --voters and --down";
+const WANTED: &str = "Use the output of `etcdctl member list -w json`, `vault operator raft list-peers`, or \
+`operator raft list-peers -stale` of Consul or Nomad. If that command fails without a leader, name the voters and the \
+lost servers with `raftarium advise --voters A,B,C --down B,C --for PROGRAM`. PROGRAM is etcd, consul, nomad or vault";
 
 const LOG: &str = "this is a log, and no list of members. To learn what it shows, give it to `raftarium explain`";
 
@@ -82,7 +82,7 @@ pub(crate) struct Description {
     /// The maximum number of learners at a time [default: the limit of the system]
     #[arg(long, value_name = "N", value_parser = values::within(1..=1_000))]
     learners_max: Option<u32>,
-    /// Print the steps as a script for this system
+    /// Print this program's commands for the servers that are down. For etcd and consul, also print a plan as a script
     #[arg(long = "for")]
     pub(super) system: Option<System>,
 }
@@ -133,12 +133,26 @@ impl Description {
         }
     }
 
+    /// Returns the program whose script carries out the plan. Without a goal, there is no plan and no script.
+    pub(super) fn script(&self) -> Option<System> {
+        self.system.filter(|_| self.servers.has_goal())
+    }
+
     /// Whether an option asks a question that only the list of members can answer.
     pub(super) fn needs_list(&self) -> bool {
         self.servers.has_goal() || !self.servers.down.is_empty() || !self.zones.is_empty()
     }
 
     fn with_options(&self, mut cluster: Cluster) -> Result<Described, Error> {
+        if let Some(wanted) = self.system.map(Software::from) {
+            if let Some(survey) = cluster.survey.as_ref().filter(|survey| !survey.fits(wanted)) {
+                let [wanted, found] =
+                    [wanted, survey.software()].map(|software| format!("{software:?}").to_lowercase());
+                return Err(Error::Usage(format!("--for is `{wanted}`, but the list of members is from {found}")));
+            }
+            cluster.software = Some(wanted);
+        }
+
         let mut add = |option: &str, names: &[String]| -> Result<Vec<NodeId>, Error> {
             let ids: Result<Vec<_>, _> = names.iter().map(|name| cluster.find_or_add(option, name)).collect();
             ids
@@ -152,13 +166,6 @@ impl Description {
         cluster.voters.extend(voters);
         cluster.learners.extend(learners);
         cluster.outgoing = outgoing;
-        if let (Some(wanted), Some(found)) = (self.system.map(Source::from), cluster.source)
-            && wanted != found
-        {
-            let [wanted, found] = [wanted, found].map(|source| format!("{source:?}").to_lowercase());
-            return Err(Error::Usage(format!("--for is `{wanted}`, but the list of members is from {found}")));
-        }
-        cluster.source = cluster.source.or(self.system.map(Source::from));
         cluster.learners_max = self.learners_max.map(|max| max as usize);
         let goal = self.goal(&mut cluster)?;
         self.describe(&mut cluster)?;
@@ -189,7 +196,13 @@ impl Description {
         let texts: Vec<String> =
             files.iter().map(|path| input::short_text(path, TEXT_MAX)).collect::<Result<_, _>>()?;
         let text = texts.join("\n");
-        Survey::read(&text).map(Some).map_err(|unreadable| {
+
+        // A log can quote the error of a command, which is no row about a server.
+        let survey = match Survey::read(&text) {
+            Ok(survey) if survey.servers.is_empty() && is_log(&text) => Err(Unreadable::NoRows),
+            survey => survey,
+        };
+        survey.map(Some).map_err(|unreadable| {
             let given = files.iter().map(|path| input::name(path)).collect::<Vec<_>>().join(", ");
             let reason = match unreadable {
                 _ if is_log(&text) => LOG.to_owned(),

@@ -56,7 +56,7 @@ impl Cluster {
         let mut remarks = Vec::new();
 
         let is_sound = self.trouble(status).is_none() && status.works_without(|_| false);
-        if self.source.is_some() && !self.is_live() && is_sound {
+        if self.software.is_some() && !self.is_live() && is_sound {
             let all_run = status.servers.iter().all(|server| server.reachable);
             let servers = if all_run { "servers" } else { "other servers" };
             remarks.push(format!("This holds only if all {servers} run and can write to their disks."));

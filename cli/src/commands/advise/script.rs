@@ -25,11 +25,15 @@ verdict() {
 # Asks you to do something on another machine.
 ask() { printf '%s Then press Enter. ' "$1"; read -r _; }"#;
 
+const NO_SCRIPT: &str = "--for: only etcd and consul have scripts for a plan. Leave out --for to get the order of the \
+                         steps. To replace a damaged server, name it only with --down, and keep --for";
+
 /// Returns the functions that the commands call.
 pub(super) fn functions(system: System) -> String {
     let own = match system {
         System::Etcd => etcd::FUNCTIONS,
         System::Consul => consul::FUNCTIONS,
+        System::Nomad | System::Vault => "",
     };
     format!("{own}\n{FUNCTIONS}")
 }
@@ -67,7 +71,7 @@ pub(super) fn check_addresses(cluster: &Cluster, steps: &[Step]) -> Result<(), E
 ///
 /// # Errors
 ///
-/// If the address of a new server is missing.
+/// If the address of a new server is missing, or we have no commands for this system.
 pub(super) fn commands(cluster: &Cluster, system: System, steps: &[Step]) -> Result<Vec<Vec<String>>, Error> {
     let helps = |id: &NodeId| !cluster.server(*id).is_down && cluster.server(*id).lacks == 0;
     let mut voters: Vec<NodeId> = cluster.voters.iter().copied().filter(helps).collect();
@@ -79,6 +83,7 @@ pub(super) fn commands(cluster: &Cluster, system: System, steps: &[Step]) -> Res
         let commands = match system {
             System::Etcd => etcd::commands(&moment, step)?,
             System::Consul => consul::commands(&moment, step),
+            System::Nomad | System::Vault => return Err(Error::Usage(NO_SCRIPT.to_owned())),
         };
         all.push(all.is_empty().then(|| "begin".to_owned()).into_iter().chain(commands).collect());
         match step {

@@ -1,7 +1,7 @@
-//! Reads `autopilot state` of Vault and Consul: the leader's view of each server.
+//! Reads `autopilot state` of Vault and Consul, and `autopilot health` of Nomad: the leader's view of each server.
 //!
-//! The text names the voters, and then has a block of fields for each server. Pasting often loses the indentation, so
-//! it has no meaning here.
+//! The text names the voters, and then has a block of fields for each server, or in Nomad a row of a table. Pasting
+//! often loses the indentation, so it has no meaning here.
 
 use std::collections::BTreeMap;
 
@@ -39,14 +39,21 @@ impl Server {
 
 /// Returns the lists of all such outputs in a text.
 pub(super) fn lists(text: &str) -> impl Iterator<Item = List> {
-    text.split("Failure Tolerance:").skip(1).filter_map(read)
+    let with_blocks = text.split("Failure Tolerance:").skip(1).filter_map(|output| read(output, blocks));
+    let with_table = text.split("FailureTolerance:").skip(1).filter_map(|output| read(output, table));
+    with_blocks.chain(with_table)
 }
 
-fn read(output: &str) -> Option<List> {
+/// Reads the voters, and gives the lines after them to `read_servers`.
+fn read(output: &str, read_servers: fn(&[&str]) -> Vec<Server>) -> Option<List> {
     let lines = output.lines().map(str::trim);
     let mut lines = lines.filter(|line| !line.is_empty()).skip_while(|line| *line != "Voters:").skip(1).peekable();
     let voters: Vec<&str> = std::iter::from_fn(|| lines.next_if(|line| !line.ends_with(':'))).collect();
 
+    list(&read_servers(&Vec::from_iter(lines)), &voters)
+}
+
+fn blocks(lines: &[&str]) -> Vec<Server> {
     let mut servers: Vec<Server> = Vec::new();
     let mut previous = "";
     for line in lines {
@@ -58,8 +65,30 @@ fn read(output: &str) -> Option<List> {
         }
         previous = line;
     }
+    servers
+}
 
-    list(&servers, &voters)
+/// Reads Nomad's table. It has the columns "Leader" and "Voter" instead of the field "Status".
+fn table(lines: &[&str]) -> Vec<Server> {
+    let mut rows = lines.iter().map(|line| Vec::from_iter(line.split_whitespace()));
+    let Some(header) = rows.find(|cells| cells.first() == Some(&"ID")) else { return Vec::new() };
+
+    let mut servers = Vec::new();
+    for cells in rows.take_while(|cells| cells.len() >= header.len()) {
+        let mut server = Server { id: cells[0].to_owned(), fields: BTreeMap::new() };
+        header.iter().zip(cells).for_each(|(key, value)| server.add(key, value));
+
+        let flag = |key| server.fields.get(key).and_then(|value| value.parse().ok());
+        let status = match (flag("leader"), flag("voter")) {
+            (Some(true), _) => "leader",
+            (Some(false), Some(true)) => "voter",
+            (Some(false), Some(false)) => "non-voter",
+            _ => break,
+        };
+        server.add("status", status);
+        servers.push(server);
+    }
+    servers
 }
 
 /// Returns the list of these servers, and of the voters without a block. `None` if there is no whole block.

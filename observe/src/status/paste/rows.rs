@@ -65,7 +65,9 @@ pub(super) fn is_part(line: &str) -> bool {
     let is_url = |cell: &&str| cell.starts_with("http") && cell.contains("://");
     let has_role = cells.windows(2).any(|pair| is_address(pair[0]) && matches!(pair[1], "leader" | "follower"));
     let has_uuid = cells.get(1).is_some_and(|cell| cell.len() == 36 && cell.split('-').all(|part| id(part).is_some()));
-    has_role || has_uuid && cells.len() < 5 || cells.iter().take(2).any(is_id) && cells.iter().any(is_url)
+    // The autopilot prints the leader's ID as a field, such as `Leader: ID`.
+    let is_field = cells.first().is_some_and(|cell| cell.ends_with(':'));
+    has_role || has_uuid && !is_field && cells.len() < 5 || cells.iter().take(2).any(is_id) && cells.iter().any(is_url)
 }
 
 fn cells(line: &str) -> Vec<&str> {
