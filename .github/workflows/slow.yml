@@ -42,3 +42,26 @@ jobs:
             target/found
             target/logs
             target/screenshots
+
+  # Replays the test scripts of etcd's Raft library on our core. The commit is fixed, so that only our changes can fail.
+  conformance:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/checkout@v7
+        with:
+          repository: etcd-io/raft
+          ref: cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          path: target/etcd-raft
+          persist-credentials: false
+          # The test takes every file in `quorum` and `confchange` for a script, so their Go files must stay away.
+          sparse-checkout-cone-mode: false
+          sparse-checkout: |
+            /testdata/
+            /confchange/testdata/
+            /quorum/testdata/
+      - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
+      - run: cargo test --package raftarium-tests --test conformance
+        env:
+          RAFTARIUM_CONFORMANCE: ${{ github.workspace }}/target/etcd-raft
