@@ -82,7 +82,7 @@ fn at_index(index: u64) -> EntryId {
 
 /// Applies entries, and returns the encoded state.
 fn applied(mut state: State<Pairs>, entries: &[Entry], encoding: Encoding) -> Vec<u8> {
-    entries.iter().for_each(|entry| drop(state.apply(entry, None)));
+    entries.iter().for_each(|entry| drop(state.apply(entry, None, Source::SameVersion)));
     state.encode(encoding).expect("each state has an encoding")
 }
 
@@ -257,6 +257,11 @@ fn receive(load: Load) {
             Parcel::Request(..) => {}
             Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes, Source::OtherVersion)),
         }),
-        Load::Sealed(_) | Load::Skips(_) | Load::Hashes(_) | Load::EarlierDigests(_) | Load::Digests(_) => {}
+        Load::Sealed(_)
+        | Load::Skips(_)
+        | Load::Hashes(_)
+        | Load::EarlierDigests(_)
+        | Load::DigestsWithAnswers(_)
+        | Load::Digests(_) => {}
     }
 }

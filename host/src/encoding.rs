@@ -18,12 +18,13 @@
 //! | `named` | reads a value in that format |
 //! | `comparison`, `doubts`, `place` | find a value that another version's type has lost, and say where it is |
 //! | `compact` | reads CBOR and `postcard` |
-//! | `digest`, `outline` | decide whether two values are equal, and describe their difference |
+//! | `digest`, `outline`, `field_sums` | decide whether two values are equal, and describe their difference |
 
 pub(crate) mod compact;
 mod comparison;
 pub(crate) mod digest;
 mod doubts;
+pub(crate) mod field_sums;
 mod input;
 pub(crate) mod named;
 pub(crate) mod outline;
@@ -41,6 +42,7 @@ use serde::{Deserialize, Serialize};
 
 use self::digest::{Digest, Form};
 pub(crate) use self::doubts::Doubts;
+use self::field_sums::{FieldSums, comes_back_changed};
 use self::outline::Outline;
 use self::writer::{Dialect, Writer};
 
@@ -82,6 +84,17 @@ impl Oldest {
             Self::WithNames => &[Encoding::Named, Encoding::Cbor, Encoding::Postcard],
         }
     }
+
+    /// Says why a value fits into no encoding. `failures` has the reason of each encoding, in their order.
+    pub(crate) fn describe_failures(self, failures: &[String]) -> String {
+        let mut text = failures[0].clone();
+        for (encoding, why) in self.encodings().iter().zip(failures) {
+            if *why != failures[0] {
+                text += &format!(". With {} instead: {why}", encoding.name());
+            }
+        }
+        text
+    }
 }
 
 /// The program that has written a value, which decides how carefully the value is read.
@@ -93,6 +106,25 @@ pub(crate) enum Source {
     SameVersion,
     /// A program that may have another version. The value is matched only by its names, and compared.
     OtherVersion,
+    /// A program with the same version, which may have stored the value without comparing it. The value may come back changed,
+    /// but no field may be lost as a whole.
+    Uncompared,
+}
+
+impl Source {
+    /// Says what to do if this program can't read a value from this source.
+    pub(crate) const fn advice(self) -> &'static str {
+        match self {
+            Self::Admitted | Self::SameVersion | Self::Uncompared => {
+                "A change of a type needs a new `VERSION`, so go back to the earlier program if you have changed one. Otherwise, \
+                 look for a type that depends on the machine, such as a local time, and give all servers the same time zone"
+            }
+            Self::OtherVersion => {
+                "The data of another version is matched by name, so read each struct by its fields, and keep a stored name with \
+                 `#[serde(rename)]`. An `alias` doesn't count inside a tagged enum or a flattened struct"
+            }
+        }
+    }
 }
 
 /// The digests that must stay the same when a value is read back.
@@ -129,6 +161,15 @@ impl Encoding {
     pub(crate) fn of(bytes: &[u8]) -> Self {
         let marked = [Self::Named, Self::Exact, Self::Cbor];
         marked.into_iter().find(|encoding| bytes.starts_with(encoding.prefix())).unwrap_or_default()
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Postcard => "`postcard`",
+            Self::Cbor => "CBOR",
+            Self::Exact => "the encoding of Raftarium 0.1.3",
+            Self::Named => "the named encoding",
+        }
     }
 
     /// Says what a value loses if it gets this encoding in place of the named encoding.
@@ -189,26 +230,44 @@ pub(crate) enum Readers {
     AlsoEarlier,
 }
 
-/// Encodes a command or an answer, so that [`decode`] returns an equal value. An error has the reason for which the first
-/// encoding has failed.
+/// Encodes a command or an answer, so that [`decode`] returns an equal value. An error has the reason of each encoding.
 pub(crate) fn encode<T: Serialize + DeserializeOwned>(
     value: &T,
     oldest: Oldest,
     readers: Readers,
 ) -> Result<Vec<u8>, String> {
-    first_success(oldest.encodings(), |encoding| {
-        let mut bytes = encoding.prefix().to_vec();
-        if encoding == Encoding::Named && readers == Readers::AlsoEarlier {
-            named::write_with_defaults(value, &mut bytes)?;
-        } else {
-            encoding.put(&Readable(value), &mut bytes)?;
+    let mut failures = vec![];
+    for encoding in oldest.encodings() {
+        match encode_checked(value, *encoding, readers) {
+            Ok(bytes) => return Ok(bytes),
+            Err(why) => failures.push(why),
         }
+    }
+    Err(oldest.describe_failures(&failures))
+}
 
-        let read: T = decode(&bytes, Source::Admitted)?;
-        if encoding.fingerprint(value)?.matches(&read) {
-            return Ok(bytes);
-        }
-        Err(format!("afterwards, {}", Outline::of(&read).instead_of(&Outline::of(value))))
+/// Encodes a command or an answer in one encoding, and reads it back.
+fn encode_checked<T: Serialize + DeserializeOwned>(
+    value: &T,
+    encoding: Encoding,
+    readers: Readers,
+) -> Result<Vec<u8>, String> {
+    let mut bytes = encoding.prefix().to_vec();
+    if encoding == Encoding::Named && readers == Readers::AlsoEarlier {
+        named::write_with_defaults(value, &mut bytes)?;
+    } else {
+        encoding.put(&Readable(value), &mut bytes)?;
+    }
+
+    let read: T = decode(&bytes, Source::Admitted)?;
+    if encoding.fingerprint(value)?.matches(&read) {
+        return Ok(bytes);
+    }
+
+    // The outlines can show both values. If the readable forms are equal, only the sums can find the field.
+    Err(match Outline::of(&read).first_difference(&Outline::of(value)) {
+        Some(difference) => format!("afterwards, {difference}"),
+        None => comes_back_changed(FieldSums::of(value).first_difference(&FieldSums::of(&read))),
     })
 }
 
@@ -227,16 +286,4 @@ pub(crate) fn decode<T: Serialize + DeserializeOwned>(bytes: &[u8], source: Sour
 
     // In `postcard`, further bytes are a field that this program doesn't know.
     if rest.is_empty() { Ok(value) } else { Err(format!("{} bytes are left after it", rest.len())) }
-}
-
-/// Returns the result of the first choice that succeeds, or else the error of the first choice.
-fn first_success<C: Copy, T>(choices: &[C], mut attempt: impl FnMut(C) -> Result<T, String>) -> Result<T, String> {
-    let mut first_error = None;
-    for choice in choices {
-        match attempt(*choice) {
-            Ok(result) => return Ok(result),
-            Err(why) => _ = first_error.get_or_insert(why),
-        }
-    }
-    Err(first_error.unwrap_or_default())
 }

@@ -31,6 +31,7 @@ use crate::server::flight::Flight;
 use crate::server::roster::Roster;
 use crate::server::service::Service;
 use crate::server::shared::Shared;
+use crate::server::snapshots::Pace;
 use crate::server::{Parts, Server};
 use crate::storage::background::Background;
 use crate::storage::{SERVERS, Storage};
@@ -61,7 +62,7 @@ pub struct Options<M: StateMachine> {
 /// The options without the type of the state machine, so that the start and the commands are compiled only once.
 pub(crate) struct UntypedOptions {
     pub(crate) service: Service,
-    snapshot_after: u64,
+    snapshot_after: Option<u64>,
     election_timeout: Duration,
     call_timeout: Duration,
     waiting_max: (usize, usize),
@@ -83,7 +84,7 @@ impl<M: StateMachine> Default for Options<M> {
     fn default() -> Self {
         let untyped = UntypedOptions {
             service: Service::of::<M>(),
-            snapshot_after: 10_000,
+            snapshot_after: None,
             // A sync can take long.
             election_timeout: Duration::from_millis(300),
             call_timeout: Duration::from_secs(30),
@@ -115,9 +116,12 @@ impl<M: StateMachine> fmt::Debug for Options<M> {
 }
 
 impl<M: StateMachine> Options<M> {
-    /// Takes a snapshot after this many log entries (10,000). A start reads the snapshot and the entries after it.
+    /// Takes a snapshot after this many log entries, however large the state is. A start reads the snapshot and the entries after it.
+    ///
+    /// Without this option, a snapshot follows after 10,000 entries or 64 MiB of commands, but not before the commands have a quarter
+    /// of the size of the last snapshot. So the work for snapshots stays proportional to what clients write.
     pub fn snapshot_after(mut self, entries: u64) -> Self {
-        self.untyped.snapshot_after = entries;
+        self.untyped.snapshot_after = Some(entries);
         self
     }
 
@@ -263,14 +267,15 @@ impl UntypedOptions {
     }
 
     fn settings(&self, cluster: ClusterId) -> Settings {
+        let usual = Settings::default();
         Settings {
             election_timeout_min: self.election_timeout,
             election_timeout_max: self.election_timeout * 2,
             heartbeat_interval: self.election_timeout / 4,
             max_command_bytes: COMMAND_MAX as u64,
-            snapshot_after_entries: NonZeroU64::new(self.snapshot_after),
+            snapshot_after_entries: self.snapshot_after.map_or(usual.snapshot_after_entries, NonZeroU64::new),
             cluster,
-            ..Settings::default()
+            ..usual
         }
     }
 
@@ -337,6 +342,7 @@ impl UntypedOptions {
             watchers: Arc::clone(&watchers),
             autopilot: self.autopilot,
             stop_timeout: self.stop_timeout,
+            snapshot_pace: if self.snapshot_after.is_some() { Pace::Fixed } else { Pace::Proportional },
         })?;
 
         let handle = Handle::new(inputs.clone(), Arc::clone(&about), Arc::downgrade(&watchers));

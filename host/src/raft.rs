@@ -100,8 +100,11 @@ impl<M: StateMachine> Raft<M> {
         }
 
         let readers = if shared.version() < own { Readers::AlsoEarlier } else { Readers::Current };
-        let bytes = encoding::encode(command, Oldest::WithNames, readers)
-            .map_err(|why| refused(format!("the command can't be stored and read back: {why}")))?;
+        let bytes = encoding::encode(command, Oldest::WithNames, readers).map_err(|why| {
+            refused(format!(
+                "the command can't be stored and read back: {why}. Send another value, or correct its type"
+            ))
+        })?;
         if bytes.len() > COMMAND_MAX - ENVELOPE {
             return Err(refused(format!(
                 "the command has {} bytes, but the limit is {}",
@@ -214,7 +217,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Compares the data of all voters after the same command, while clients write. The order of elements counts in
-    /// lists, but not in maps and sets.
+    /// lists, but not in maps and sets. The answers that sessions keep don't count.
     pub fn compare(&self) -> Call<Changed> {
         self.handle.change(None, None)
     }

@@ -47,7 +47,7 @@ impl Receiver for Reception {
             }
             Load::Parcels(_) | Load::Skips(_) | Load::Digests(_) if self.identity.is_removed(from) => Ok(()),
             Load::Skips(fates) => pass(Input::Skips(fates)),
-            Load::Hashes(_) | Load::EarlierDigests(_) => Ok(()),
+            Load::Hashes(_) | Load::EarlierDigests(_) | Load::DigestsWithAnswers(_) => Ok(()),
             Load::Digests(digests) => pass(Input::Digests(from, digests)),
             Load::Parcels(parcels) => {
                 let unreadable =

@@ -40,7 +40,7 @@ mod saving;
 pub(crate) mod service;
 pub(crate) mod shared;
 mod skips;
-mod snapshots;
+pub(crate) mod snapshots;
 mod stall;
 mod stop;
 mod switch;
@@ -77,7 +77,7 @@ use self::saving::{Saver, Saving};
 use self::service::Service;
 use self::shared::Shared;
 use self::skips::Skips;
-use self::snapshots::{ExportedLog, Snapshots};
+use self::snapshots::{ExportedLog, Pace, Snapshots};
 use self::stall::Stall;
 use self::stop::Stop;
 use self::switch::Switch;
@@ -240,6 +240,7 @@ pub(crate) struct Parts {
     pub(crate) watchers: Arc<Watchers>,
     pub(crate) autopilot: Option<Autopilot>,
     pub(crate) stop_timeout: Duration,
+    pub(crate) snapshot_pace: Pace,
 }
 
 impl Server {
@@ -261,6 +262,7 @@ impl Server {
         let (folder, progress) = (storage.folder(), storage.progress());
         let skips = Skips::new(skipped(folder)?, entry_in(&folder.join(SKIP_REQUEST))?, progress.succeeded());
         shared.succeeded.store(progress.succeeded().0, Ordering::SeqCst);
+        let snapshots = Snapshots::new(parts.snapshot_pace, storage.snapshot_bytes());
 
         let mut machine = Applier {
             service,
@@ -314,7 +316,7 @@ impl Server {
             proposed: BTreeMap::new(),
             batcher: Batcher::default(),
             roster,
-            snapshots: Snapshots::default(),
+            snapshots,
             watchers,
             notices: Notices::default(),
             upkeep: Upkeep::default(),
@@ -397,6 +399,7 @@ impl Server {
         self.review_switch_term();
         self.advance_switch(now);
         self.shared.snapshots_fail.store(self.snapshots.failure.is_some(), Ordering::Relaxed);
+        self.pace_snapshots(now)?;
         self.advance_upkeep();
         self.advance_rebuild(now);
         self.replace_damaged_snapshot();
@@ -517,8 +520,9 @@ impl Server {
                 self.symptoms.synced(time);
                 self.written(now, id)?;
             }
-            Report::Installed(id, state) => {
-                self.snapshots.written();
+            Report::Installed { id, state, bytes } => {
+                self.snapshots.written(bytes);
+                self.pace_snapshots(now)?;
                 self.installed_copy();
                 self.forget_backlog(self.node.log().snapshot().index);
                 self.apply(Job::Replace(self.node.log().snapshot().index, state));
@@ -529,12 +533,13 @@ impl Server {
                     self.reply(from, Reply::Again("a snapshot covers the entry".into()));
                 }
             }
-            Report::Compacted(index) => {
-                self.snapshots.written();
+            Report::Compacted { index, bytes } => {
+                self.snapshots.written(bytes);
                 // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
                 if index > self.node.log().snapshot().index {
                     self.drop_entries(now, index)?;
                 }
+                self.pace_snapshots(now)?;
                 self.timings.snapshots.add(now.since(self.snapshots.began));
                 self.advance_upkeep();
             }
@@ -583,9 +588,10 @@ impl Server {
             Request::AddLearner(id, peer) => Some(self.change_members(now, None, Some((id, peer)), Joins::Learner)),
             Request::HandOver { from, to } => Some(self.hand_over_on_demand(now, from, to)),
             Request::Vet(command) => Some(self.vet(&command)),
-            Request::Hash => {
-                Some(self.shared.marked.locked().map_or(Reply::Hash(None), |(index, hash)| Reply::Digest(index, hash)))
-            }
+            Request::Hash => Some(match *self.shared.marked.locked() {
+                Some((index, hash)) => Reply::DigestWithoutAnswers(index, hash),
+                None => Reply::Hash(None),
+            }),
         }
     }
 

@@ -13,12 +13,16 @@ use serde::{Deserialize, Serialize};
 
 use self::any::{AnyAnswer, AnyState};
 use self::control::Control;
+use crate::encoding::digest::Digest;
 use crate::encoding::{self, Readable, Source};
 use crate::error::Error;
 use crate::machine::StateMachine;
 
 /// A new history begins at least this far after the last index that it knows.
 const GAP: u64 = 1 << 32;
+
+/// The first remedy for an unreadable entry. An entry doesn't tell which version has sent it.
+const FROM_NEWER_VERSION: &str = "If a newer version has sent this command, start that version here";
 
 /// All that a snapshot contains.
 pub(crate) struct State<M: StateMachine> {
@@ -97,8 +101,8 @@ impl<M: StateMachine> State<M> {
     }
 
     /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. With `skip`, the
-    /// operator has told all of them to refuse it.
-    pub(crate) fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step {
+    /// operator has told all of them to refuse it. `source` says how to read a command of this program's version.
+    pub(crate) fn apply(&mut self, entry: &Entry, skip: Option<Skip>, source: Source) -> Step {
         let Payload::Command(bytes) = &entry.payload else { return Step::Applied(Ok(Applied::Done)) };
         let envelope = match Envelope::decode(bytes.clone()) {
             Ok(envelope) => envelope,
@@ -116,7 +120,7 @@ impl<M: StateMachine> State<M> {
         }
 
         // Until the switch to this version, the earlier program also sends commands.
-        let source = if self.era.version < M::VERSION { Source::OtherVersion } else { Source::Admitted };
+        let source = if self.era.version < M::VERSION { Source::OtherVersion } else { source };
         let mut limits = *self.sessions.limits();
         let applied: Applied = match self.sessions.apply(LogIndex(at.index), &envelope) {
             Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command(), source) {
@@ -126,7 +130,7 @@ impl<M: StateMachine> State<M> {
                     let answer = unanswered.answer(Readable(self.machine.apply(command, at)));
                     Applied::Answered(Box::new(answer.0.clone()))
                 }
-                Err(why) => return Step::Unreadable(why),
+                Err(why) => return Step::Unreadable(format!("{why}. {FROM_NEWER_VERSION}. {}", source.advice())),
             },
             Ok(Verdict::Duplicate(answer)) => Applied::Answered(Box::new(answer.0.clone())),
             Ok(Verdict::Opened(session)) => Applied::Opened(session),
@@ -140,6 +144,18 @@ impl<M: StateMachine> State<M> {
             self.sessions.set_limits(limits);
         }
         Step::Applied(Ok(applied))
+    }
+
+    /// Returns the hash by which servers compare their states.
+    ///
+    /// It covers the sessions, but not the answers that they keep. After an upgrade, one server has an answer from its snapshot, and
+    /// another has computed that answer again with a new field, although both have the same data.
+    pub(crate) fn digest(&self) -> Result<Digest, String> {
+        let sessions = self.sessions.iter().map(|session| {
+            let answers = self.sessions.answers_of(session).into_iter().flat_map(|answers| answers.keys());
+            (session, Vec::from_iter(answers))
+        });
+        Digest::of(&(self.sessions.limits(), Vec::from_iter(sessions), &self.machine))
     }
 
     fn obey(&mut self, control: Result<Control, String>) -> Step {
@@ -158,7 +174,7 @@ impl<M: StateMachine> State<M> {
             }
             Ok(Control::NewHistory) => self.era.is_over = true,
             Ok(Control::Nothing | Control::Skip(_) | Control::Version(_) | Control::Switch(_)) => {}
-            Err(why) => return Step::Unreadable(why),
+            Err(why) => return Step::Unreadable(format!("{why}. {FROM_NEWER_VERSION}")),
         }
         Step::Applied(Ok(Applied::Done))
     }
@@ -202,7 +218,11 @@ mod tests {
                 let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
                 let mut apply = |index, request, skip| {
                     let payload = Payload::Command(Envelope::from(request).encode().into());
-                    let step = state.apply(&Entry { id: EntryId::new(LogIndex(index), Term(1)), payload }, skip);
+                    let step = state.apply(
+                        &Entry { id: EntryId::new(LogIndex(index), Term(1)), payload },
+                        skip,
+                        Source::Admitted,
+                    );
                     matches!(step, Step::Applied(Ok(_)))
                 };
                 let (sequence, answered_below, command) = (Sequence(1), Sequence(1), command.into());
@@ -224,7 +244,7 @@ mod tests {
         for (index, request) in (1..).zip([Request::Open, command(1), command(2), command(3), command(2)]) {
             let payload = Payload::Command(Envelope::from(request).encode().into());
             let entry = Entry { id: EntryId::new(LogIndex(index), Term(1)), payload };
-            state.apply(&entry, (index == 3).then_some(Skip::Agreed));
+            state.apply(&entry, (index == 3).then_some(Skip::Agreed), Source::Admitted);
         }
         assert_eq!(Vec::from_iter(state.machine.0.keys()), ["1", "3"]);
     }

@@ -255,6 +255,11 @@ impl Storage {
         self.snapshot.as_ref().filter(|(newest, _)| *newest == last).map(|(_, snapshot)| snapshot)
     }
 
+    /// Returns the size of the newest snapshot, or zero.
+    pub(crate) fn snapshot_bytes(&self) -> u64 {
+        self.snapshot.as_ref().map_or(0, |(_, snapshot)| snapshot.len())
+    }
+
     /// Replaces a small file, such as the list of servers.
     pub(crate) fn keep_file(&self, name: &str, content: &[u8]) -> Result<()> {
         files::replace(&self.dir.join(name), files::ALL, content)?;

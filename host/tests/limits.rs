@@ -246,5 +246,5 @@ fn a_state_with_other_fields_and_no_new_version_is_refused() {
     server.stop().wait().expect("it stops");
 
     let said = options::<Wider>().open(&own).err().expect("it doesn't start").to_string();
-    assert!(said.contains("needs a new version, and a migration"), "{said}");
+    assert!(said.contains("needs a new `VERSION`"), "{said}");
 }

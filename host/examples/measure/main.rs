@@ -1,7 +1,7 @@
-//! Measures calls at a follower, a snapshot over a long link, the memory for a large state, and the cost of encoding a state
-//! of structs. `docs/benchmarks.md` has the results.
+//! Measures calls at a follower, a snapshot over a long link, the memory for a large state, the bytes that its snapshots write,
+//! and the cost of encoding a state of structs. `docs/benchmarks.md` has the results.
 //!
-//! `cargo run --release -p raftarium --example measure -- follower|snapshot|memory|invoices MEGABYTES`
+//! `cargo run --release -p raftarium --example measure -- follower|snapshot|memory|writing|invoices MEGABYTES`
 
 #![expect(clippy::disallowed_types, reason = "it measures real time")]
 
@@ -139,6 +139,29 @@ fn memory(folder: &Folder) -> Result<()> {
     Ok(())
 }
 
+/// Sends small commands to a state of 100 MB, and compares the next three snapshots with the logs that they replace.
+fn writing(folder: &Folder) -> Result<()> {
+    let server = cluster(folder, 1)?.remove(0);
+    server.apply(1_000).wait()?;
+    let mut snapshot = server.snapshot().wait()?;
+    let bytes_of = |name: &str| std::fs::metadata(folder.join("1").join(name)).map(|file| file.len() as f64);
+
+    for _ in 0..3 {
+        // A snapshot begins a new log, so the largest size of the file is the size of the replaced log.
+        let (before, mut log) = (snapshot, 0_f64);
+        while snapshot == before {
+            Vec::from_iter((0..1_000).map(|_| server.apply(0))).into_iter().try_for_each(raftarium::Call::wait)?;
+            log = log.max(bytes_of("log")?);
+            snapshot = server.status().wait()?.snapshot;
+        }
+
+        let state = bytes_of(&format!("snapshot-{snapshot}-{}", server.status().wait()?.term))?;
+        let entries = snapshot - before;
+        println!("{:.0} MB for {entries} entries in {:.1} MB of log: {:.1} ×", state / 1e6, log / 1e6, state / log);
+    }
+    Ok(())
+}
+
 fn main() -> Result<()> {
     let folder = Folder::new("measure");
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -148,8 +171,9 @@ fn main() -> Result<()> {
         ["follower"] => follower(&folder),
         ["snapshot"] => snapshot(&folder),
         ["memory"] => memory(&folder),
+        ["writing"] => writing(&folder),
         ["invoices", megabytes] => invoices::measure(&folder, megabytes.parse()?),
         [invoices::START, path] => invoices::measure_start(path.as_ref()),
-        _ => Err("choose follower, snapshot, memory or invoices MEGABYTES".into()),
+        _ => Err("choose follower, snapshot, memory, writing or invoices MEGABYTES".into()),
     }
 }

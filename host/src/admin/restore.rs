@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use raftarium_core::sessions::Envelope;
 use raftarium_core::{Entry, EntryId, LogIndex, Payload, Term};
 
+use crate::encoding::Source;
 use crate::error::catch_panic;
 use crate::server::service::Service;
 use crate::state::any::AnyState;
@@ -31,7 +32,7 @@ impl Restored {
         let Backup { base, state, tail } = backup::read(bytes)?;
         let decode = |state| {
             (service.decode_state)(state)
-                .map_err(|why| format!("it belongs to another service, or to another version: {why}"))
+                .map_err(|why| format!("this program can't read it, perhaps because it is from another service: {why}"))
         };
 
         let Some(tail) = tail else {
@@ -65,7 +66,7 @@ impl Restored {
         for entry in &self.entries {
             let index = entry.id.index;
             let skip = self.skipped.get(&index).copied();
-            let step = catch_panic(|| state.apply(entry, skip))
+            let step = catch_panic(|| state.apply(entry, skip, Source::SameVersion))
                 .map_err(|why| format!("the state machine panics at its entry {index}: {why}"))?;
 
             match step {

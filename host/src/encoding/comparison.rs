@@ -20,9 +20,23 @@ use super::writer::{Dialect, Writable, Writer};
 /// The sum of the hashes of the values on each path.
 type Sums = BTreeMap<u64, u64>;
 
+/// The losses that a comparison looks for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Loss {
+    /// Any stored value that doesn't come back.
+    OfValue,
+    /// Only a value whose path the type doesn't write at all, as after the renaming of a field.
+    OfField,
+}
+
 /// Fails with the first stored value that `value` has lost. `undeclared` has the numbers of the stored names that were read
 /// without a type that declares them.
-pub(super) fn compare(stored: &[u8], undeclared: &BTreeSet<usize>, value: &dyn Writable) -> Result<(), String> {
+pub(super) fn compare(
+    stored: &[u8],
+    undeclared: &BTreeSet<usize>,
+    value: &dyn Writable,
+    loss: Loss,
+) -> Result<(), String> {
     let mut rest = Expected(stored);
     if value.write_with(Writer::new(&mut rest, Dialect::Named)).is_ok() && rest.0.is_empty() {
         return Ok(());
@@ -32,14 +46,30 @@ pub(super) fn compare(stored: &[u8], undeclared: &BTreeSet<usize>, value: &dyn W
     walk_tokens(stored, None, |leaf| leaf.add_to(&mut before))?;
     walk_value(value, |leaf| leaf.add_to(&mut after))?;
     before.retain(|path, sum| *sum != after.get(path).copied().unwrap_or(0));
+    if loss == Loss::OfField {
+        before.retain(|path, _| !after.contains_key(path));
+    }
     if before.is_empty() {
         return Ok(());
     }
 
     let reading = Reading { undeclared, written: &after };
     match first_loss(stored, reading, value, &before)? {
-        Some(place) => Err(format!("{} loses its value `{}`", place.subject(), place.value)),
+        Some(place) => Err(describe_loss(&place, value)),
         None => Ok(()),
+    }
+}
+
+/// Names a lost value, and what `value` has in its place. For example, a local time comes back in the zone of this machine.
+fn describe_loss(lost: &Place, value: &dyn Writable) -> String {
+    let loss = format!("{} loses its value `{}`", lost.subject(), lost.value);
+
+    // If the writing fails, the tokens before the failure can still have the place.
+    let mut written = vec![];
+    _ = value.write_with(Writer::new(&mut written, Dialect::Named));
+    match lost.other_value_in(&written) {
+        Some(other) => format!("{loss}, and has `{other}` instead"),
+        None => loss,
     }
 }
 

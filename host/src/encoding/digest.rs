@@ -5,8 +5,8 @@
 //! of integers, so programs that differ only in these agree. The order of elements counts in declared lists, such as a field of
 //! the type `Vec`. It doesn't count in maps and other sequences, because hash maps and hash sets have another order in each process.
 //!
-//! Another order alone is no proof of a fault, because a correct type can collect a hash map into a list. So `compare` and the
-//! simulated world report it, but it halts no server.
+//! Another order alone is no proof of a fault, because a correct type can collect a hash map into a list. So it halts no
+//! server. But `compare` and the simulated world report it, and it prevents a switch to a new version.
 //!
 //! Commands wait while a state is hashed, so the hash needs one pass and no copy of the value.
 
@@ -82,10 +82,19 @@ impl Digest {
 pub(super) trait Observer {
     /// Extends the path.
     fn enter(&mut self, _step: impl Display) {}
+    /// Extends the path by the position in a list.
+    fn enter_position(&mut self, position: u64) {
+        self.enter(format_args!("[{position}]"));
+    }
     /// Extends the path by the values since the last `enter`, which are the key of a map.
     fn enter_key(&mut self) {}
     fn leave(&mut self) {}
     fn add(&mut self, _value: impl Debug) {}
+    fn add_variant(&mut self, name: &str) {
+        self.add(format_args!("{name}"));
+    }
+    /// Sees the name of a struct or an enum.
+    fn add_type(&mut self, _name: &str) {}
 }
 
 impl Observer for () {}
@@ -156,6 +165,7 @@ impl<'a, O: Observer> Walk<'a, O> {
     #[inline]
     fn of_type(&mut self, name: &str) -> &mut Self {
         self.digest.sum = self.digest.sum.wrapping_add(xxh3_64(name.as_bytes()));
+        self.observer.add_type(name);
         self
     }
 
@@ -178,7 +188,7 @@ impl<'a, O: Observer> Walk<'a, O> {
     #[inline]
     fn variant(&mut self, name: &str) -> &mut Self {
         self.mix(Kind::Name, xxh3_64(name.as_bytes()));
-        self.observer.add(format_args!("{name}"));
+        self.observer.add_variant(name);
         self
     }
 
@@ -388,7 +398,8 @@ macro_rules! elements {
             #[inline]
             fn $method<T: Serialize + ?Sized>(&mut self, element: &T) -> Done {
                 match self.shape {
-                    Shape::Tuple | Shape::List => self.walk.observer.enter(format_args!("[{}]", self.count)),
+                    Shape::Tuple => self.walk.observer.enter(format_args!("[{}]", self.count)),
+                    Shape::List => self.walk.observer.enter_position(self.count),
                     Shape::Set => self.walk.observer.enter("[…]"),
                 }
                 self.part(element)

@@ -6,13 +6,14 @@ use std::io::{self, Write};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use super::comparison::{self, Loss};
 use super::digest::Digest;
 use super::doubts::Doubts;
 use super::input::{Input, Stream};
 use super::place::explain_error;
 use super::reader::{Matching, Reader, Share};
 use super::writer::{Dialect, Field, Part, Treatment, Writer};
-use super::{Readable, Source, comparison, first_success};
+use super::{Readable, Source};
 
 const BY_NAMES: &[Matching] = &[Matching::Names, Matching::NamesWithFlatOptions];
 /// Positions are safe only while the type is the one that has written the value.
@@ -59,8 +60,10 @@ fn write_fields(
 pub(super) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8], source: Source) -> Result<T, String> {
     match source {
         Source::Admitted => take_admitted(bytes),
-        Source::SameVersion => take_compared(bytes, ALSO_BY_POSITIONS),
-        Source::OtherVersion => take_compared(bytes, BY_NAMES),
+        Source::SameVersion => take_compared(bytes, ALSO_BY_POSITIONS, Loss::OfValue),
+        Source::OtherVersion => take_compared(bytes, BY_NAMES, Loss::OfValue),
+        Source::Uncompared => take_compared(bytes, ALSO_BY_POSITIONS, Loss::OfValue)
+            .or_else(|_| take_compared(bytes, &[Matching::Names], Loss::OfField)),
     }
 }
 
@@ -69,11 +72,11 @@ pub(super) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8], source: S
 fn take_admitted<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, String> {
     let mut reader = Reader::new(Input::whole(bytes), Matching::Names);
     let Some(value) = reader.read().ok().filter(|_| !reader.doubts.has_unknown_name()) else {
-        return take_compared(bytes, ALSO_BY_POSITIONS);
+        return take_compared(bytes, ALSO_BY_POSITIONS, Loss::OfValue);
     };
 
     if reader.has_nested_none
-        && let Ok(value) = take_compared(bytes, BY_NAMES)
+        && let Ok(value) = take_compared(bytes, BY_NAMES, Loss::OfValue)
     {
         return Ok(value);
     }
@@ -81,14 +84,18 @@ fn take_admitted<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T
     Ok(value)
 }
 
-/// Takes a value with the first of these matchings that keeps all of it.
-fn take_compared<T: Serialize + DeserializeOwned>(bytes: &mut &[u8], matchings: &[Matching]) -> Result<T, String> {
+/// Takes a value with the first of these matchings that avoids this kind of loss.
+fn take_compared<T: Serialize + DeserializeOwned>(
+    bytes: &mut &[u8],
+    matchings: &[Matching],
+    loss: Loss,
+) -> Result<T, String> {
     first_success(matchings, |matching| {
         let mut reader = Reader::new(Input::whole(bytes), matching);
         let value = read(&mut reader, bytes)?;
 
         let (stored, rest) = bytes.split_at(reader.input.position());
-        comparison::compare(stored, &reader.undeclared, &value)?;
+        comparison::compare(stored, &reader.undeclared, &value, loss)?;
         *bytes = rest;
         Ok(value)
     })
@@ -115,4 +122,16 @@ pub(crate) fn take_share<T: DeserializeOwned>(stream: Stream<'_>, nth: usize, co
     let mut reader = Reader::new(Input::parts(stream), Matching::Names);
     reader.share = Some(Share { nth, count });
     reader.read().ok().filter(|_| !reader.doubts.has_unknown_name())
+}
+
+/// Returns the result of the first choice that succeeds, or else the error of the first choice.
+fn first_success<C: Copy, T>(choices: &[C], mut attempt: impl FnMut(C) -> Result<T, String>) -> Result<T, String> {
+    let mut first_error = None;
+    for choice in choices {
+        match attempt(*choice) {
+            Ok(result) => return Ok(result),
+            Err(why) => _ = first_error.get_or_insert(why),
+        }
+    }
+    Err(first_error.unwrap_or_default())
 }

@@ -53,23 +53,21 @@ impl Outline {
     }
 
     /// Describes the first difference, such as "`.orders[0]` is `Open` instead of `Paid`".
-    pub(crate) fn instead_of(&self, other: &Self) -> String {
+    /// `None` if the readable forms show no difference.
+    pub(crate) fn first_difference(&self, other: &Self) -> Option<String> {
         if let Some((_, why)) =
             [self, other].iter().find(|outline| outline.hash.is_none()).and_then(|refused| refused.pairs().last())
         {
-            return format!("the value can't be compared, because it refuses to be serialized: {why}");
+            return Some(format!("the value can't be compared, because it refuses to be serialized: {why}"));
         }
 
         let (own, others) = (self.fields(), other.fields());
         let mut paths = self.pairs().chain(other.pairs()).map(|(path, _)| path);
-        let Some(path) = paths.find(|path| own.get(path) != others.get(path)) else {
-            return "a type differs, the elements of a set, or a value with a rounded readable form, such as a size"
-                .into();
-        };
+        let path = paths.find(|path| own.get(path) != others.get(path))?;
 
         let shown = |values: Option<&Vec<&str>>| values.map_or("missing".into(), |values| quoted(&values.join(" ")));
         let name = if path.is_empty() { "the value".into() } else { quoted(path) };
-        format!("{name} is {} instead of {}", shown(own.get(path)), shown(others.get(path)))
+        Some(format!("{name} is {} instead of {}", shown(own.get(path)), shown(others.get(path))))
     }
 
     fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
@@ -87,6 +85,13 @@ impl Outline {
 
 #[cfg(feature = "testing")]
 impl Outline {
+    /// Describes the difference between two outlines that are not equal.
+    pub(crate) fn instead_of(&self, other: &Self) -> String {
+        self.first_difference(other).unwrap_or_else(|| {
+            "a type differs, the elements of a set, or a value with a rounded readable form, such as a size".into()
+        })
+    }
+
     /// Whether two versions of a program give the same answer. If their types differ, only the fields that both have count.
     pub(crate) fn agrees_with(&self, other: &Self) -> bool {
         if self.type_name == other.type_name || self.hash.is_none() || other.hash.is_none() {

@@ -17,8 +17,10 @@ pub(super) struct Place {
     path: String,
     /// The value of the token there.
     pub(super) value: String,
-    /// If the token ends a container, this is the number of containers around it.
-    closed_depth: Option<usize>,
+    /// The number of containers around the token.
+    depth: usize,
+    /// Whether the token ends a container.
+    is_end: bool,
 }
 
 /// A list, a map or a struct that has begun.
@@ -78,11 +80,13 @@ fn path(open: &[Container]) -> String {
 /// quote the value that doesn't fit, such as "integer `300`", and this function finds the fields that have it.
 pub(super) fn explain_error(stored: &[u8], count: u64, error: &str) -> String {
     let place = Place::of(stored, count);
-    let Some(depth) = place.closed_depth else { return place.explain(error) };
+    if !place.is_end {
+        return place.explain(error);
+    }
 
     let mut suspects = vec![];
     walk(stored, count, |input, token, open| {
-        if open.len() <= depth && token != Token::End {
+        if open.len() <= place.depth && token != Token::End {
             suspects.clear();
         } else if suspects.len() < SUSPECTS_MAX
             && open.last().is_some_and(|container| !container.expects_key())
@@ -115,14 +119,29 @@ fn quotation(input: &Input<'_>, token: Token) -> Option<String> {
 impl Place {
     /// Returns the place of the last of the first `count` tokens.
     pub(super) fn of(stored: &[u8], count: u64) -> Self {
-        let mut place = Self { path: String::new(), value: String::new(), closed_depth: None };
+        let mut place = Self { path: String::new(), value: String::new(), depth: 0, is_end: false };
         walk(stored, count, |input, token, open| {
             if input.taken == count {
-                let closed_depth = (token == Token::End).then_some(open.len());
-                place = Self { path: path(open), value: shown(input, token), closed_depth };
+                let (depth, is_end) = (open.len(), token == Token::End);
+                place = Self { path: path(open), value: shown(input, token), depth, is_end };
             }
         });
         place
+    }
+
+    /// Returns the value that `tokens` have on the same path, if there is exactly one such value, and it differs.
+    pub(super) fn other_value_in(&self, tokens: &[u8]) -> Option<String> {
+        let mut values = vec![];
+        walk(tokens, u64::MAX, |input, token, open| {
+            let is_key = open.last().is_some_and(Container::expects_key);
+            let is_value = !is_key && !matches!(token, Token::End | Token::Some | Token::Default);
+            if is_value && open.len() == self.depth && path(open) == self.path {
+                values.push(shown(input, token));
+            }
+        });
+
+        let [value] = <[String; 1]>::try_from(values).ok()?;
+        (value != self.value).then_some(value)
     }
 
     /// Returns the path as the subject of a sentence.
@@ -147,6 +166,7 @@ fn shown(input: &Input<'_>, token: Token) -> String {
         Token::F32(number) => number.to_string(),
         Token::F64(number) => number.to_string(),
         Token::U128(number) => number.to_string(),
+        Token::None => "None".into(),
         Token::Some => "Some(None)".into(),
         _ => token.integer().map_or("…".into(), |number| number.to_string()),
     }

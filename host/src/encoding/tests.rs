@@ -194,7 +194,8 @@ fn a_value_that_does_not_come_back_is_refused_with_its_field() {
         (encoded(&[OneWay { needed: 1 }]), "in `[0]`, missing field `needed`"),
         (encoded(&BTreeMap::from([("a\n".to_owned(), Reset { count: 1 })])), "`[\"a\\n\"].count` loses its value `1`"),
         (encoded(&Refilled { limit: None }), "afterwards, `.limit` is `Some 5` instead of missing"),
-        (encoded(&Owned { owner: Id::Group(GroupId(1)) }), "afterwards, a type differs"),
+        (encoded(&Owned { owner: Id::Group(GroupId(1)) }), "`.owner` comes back changed"),
+        (encoded(&(ByteSize::gb(5), SocketAddrV6::new(Ipv6Addr::LOCALHOST, 80, 0, 7))), "`[0]` comes back changed"),
     ] {
         assert!(result.as_ref().is_err_and(|reason| reason.starts_with(why)), "{result:?}");
     }
@@ -347,6 +348,23 @@ fn only_a_field_without_a_value_may_disappear() {
     let read = |mail| upgraded::<Email>(&Mail { mail }).map(drop);
     assert_eq!(read(None), Ok(()));
     assert_eq!(read(Some("".into())), Err("`.mail` loses its value `\"\"`".into()));
+}
+
+#[test]
+fn a_refusal_shows_the_value_that_has_come_back() {
+    /// Like a local time, it converts itself to the zone of this machine when it is read.
+    #[derive(Debug, Serialize, Deserialize)]
+    #[serde(from = "String")]
+    struct Local(String);
+    impl From<String> for Local {
+        fn from(text: String) -> Self {
+            Self(text.replace("13:00+01:00", "12:00Z"))
+        }
+    }
+
+    let stored = BTreeMap::from([("early", "08:00Z"), ("late", "13:00+01:00")]);
+    let refusal = upgraded::<HashMap<String, Local>>(&stored).expect_err("another text");
+    assert_eq!(refusal, r#"`["late"]` loses its value `"13:00+01:00"`, and has `"12:00Z"` instead"#);
 }
 
 #[test]

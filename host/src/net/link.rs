@@ -52,6 +52,8 @@ pub(crate) enum Load {
     Hashes(Vec<(LogIndex, u64)>),
     /// The hashes of release 0.1.3, which are ignored for the same reason.
     EarlierDigests(Digests),
+    /// The hashes of releases 0.1.4 and 0.1.5, which are ignored because they include the answers that sessions keep.
+    DigestsWithAnswers(Digests),
     Digests(Digests),
 }
 
@@ -98,6 +100,11 @@ pub(crate) struct About {
     pub(crate) is_at_least_0_1_4: bool,
     /// Whether its release checks its state before a switch.
     pub(crate) is_at_least_0_1_5: bool,
+    /// The check of release 0.1.5, whose hash has another meaning. Later releases always send [`Check::Running`], so that a leader
+    /// with 0.1.5 waits. Any other value would make it report a difference, or ask for one check after another.
+    pub(crate) earlier_check: Check,
+    /// Whether its release has the hash without the kept answers.
+    pub(crate) is_at_least_0_1_6: bool,
     pub(crate) check: Check,
 }
 
@@ -117,9 +124,9 @@ pub(crate) enum Check {
     },
 }
 
-/// Reads a receipt. That of an earlier program lacks up to eleven fields.
+/// Reads a receipt. That of an earlier program lacks up to thirteen fields.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    decode(&[frame, &[0; 11]].concat())
+    decode(&[frame, &[0; 13]].concat())
 }
 
 /// The sender's end.
@@ -156,7 +163,7 @@ impl Link {
             connection,
             is_old: about.is_none(),
             was_old: false,
-            knows_digests: about.is_some_and(|about| about.is_at_least_0_1_4),
+            knows_digests: about.is_some_and(|about| about.is_at_least_0_1_6),
             sent: 0,
             received: 0,
             opened: now,

@@ -70,11 +70,13 @@ pub(crate) enum Reply<A = AnyAnswer> {
     Refused(String),
     /// The hash of release 0.1.3, which has another meaning of "equal".
     EarlierDigest(LogIndex, u64),
-    /// The last mark, and the hash of the state there.
+    /// The hash of releases 0.1.4 and 0.1.5, which includes the answers that sessions keep.
     Digest(LogIndex, u64),
     /// The reply can't travel to this program, for this reason. If it has the answer to a command, then the asker's own state
     /// machine has that answer, too.
     Unreadable(String),
+    /// The last mark, and the hash of the state there. An earlier release can't read this reply, so it compares no hash of ours.
+    DigestWithoutAnswers(LogIndex, u64),
 }
 
 impl<A> Reply<A> {
@@ -93,6 +95,7 @@ impl<A> Reply<A> {
             Self::EarlierDigest(index, hash) => Reply::EarlierDigest(index, hash),
             Self::Digest(index, hash) => Reply::Digest(index, hash),
             Self::Unreadable(why) => Reply::Unreadable(why),
+            Self::DigestWithoutAnswers(index, hash) => Reply::DigestWithoutAnswers(index, hash),
         }
     }
 }

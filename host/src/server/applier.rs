@@ -17,6 +17,7 @@ use super::service::Service;
 use super::shared::Shared;
 use super::{Input, Inputs};
 use crate::clock::Clock;
+use crate::encoding::Source;
 use crate::error::{Error, catch_panic};
 use crate::net::request::Reply;
 use crate::state::any::AnyState;
@@ -236,7 +237,9 @@ impl Applier {
             self.progress.attempt(index).map_err(disk_failure)?;
         }
 
-        catch_panic(|| self.state.apply(entry, skip)).map_err(|why| {
+        // Another build may have admitted the commands that were in the log at the start, even if it had the same version.
+        let source = if index <= self.last_at_start { Source::SameVersion } else { Source::Admitted };
+        catch_panic(|| self.state.apply(entry, skip, source)).map_err(|why| {
             let why = format!("the state machine has panicked at entry {index}: {why}. {}", self.remedy(index));
             Box::new(Input::Panicked(index, why))
         })
@@ -282,11 +285,8 @@ impl Applier {
             }
             Step::Unreadable(why) => {
                 self.report(Input::Unreadable(index));
-                format!(
-                    "this program has version {own}, and can't read the command in entry {index}: {why}. If a newer version has \
-                     sent this command, start that version here. {}",
-                    self.remedy(index)
-                )
+                let remedy = self.remedy(index);
+                format!("this program has version {own}, and can't read the command in entry {index}: {why}. {remedy}")
             }
         };
         self.halt(Halt::Unreadable(why));

@@ -141,6 +141,7 @@ pub(crate) fn applied(reply: Reply) -> Result<Applied, Error> {
         | Reply::Hash(_)
         | Reply::EarlierDigest(..)
         | Reply::Digest(..)
+        | Reply::DigestWithoutAnswers(..)
         | Reply::Again(_)
         | Reply::Unreadable(_) => Err(Error::Unknown("the reply is invalid".into())),
     }

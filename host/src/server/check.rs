@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::applier::Applier;
 use super::saving::Saving;
 use crate::encoding::Oldest;
+use crate::encoding::digest::Digest;
 use crate::error::catch_panic;
 use crate::net::link::Check;
 use crate::sys::Locked;
@@ -32,9 +33,10 @@ impl Applier {
             return;
         }
 
+        // This is the hash of `compare`, so the order in lists counts.
         let shared = Arc::clone(&self.shared);
         self.with_state(move |state| {
-            let hash = catch_panic(|| state.digest()).flatten().map(|digest| digest.content);
+            let hash = catch_panic(|| state.digest()).flatten().map(Digest::hash);
             shared.own_check.locked().hash = Some(hash);
         });
 

@@ -122,7 +122,8 @@ impl fmt::Display for Halt {
         match self {
             Self::Differs(entry) => write!(
                 f,
-                "its data differs from that of the majority after entry {entry}. Copy its folder, and run `rebuild FOLDER`"
+                "its data differs from that of the majority after entry {entry}. Copy its folder, and run `rebuild FOLDER`. If this \
+                 happens again, look for a part of the service that depends on the machine, such as its clock or its time zone"
             ),
             Self::Damaged(damage) => write!(f, "it waits for a snapshot of the leader. {damage}"),
             Self::Unreadable(why) => f.write_str(why),

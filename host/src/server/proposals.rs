@@ -87,8 +87,8 @@ impl Server {
             Origin::Here(_) => Source::Admitted,
             Origin::There((sender, _)) => self.shared.source(self.links.about(sender, FRESH)),
         };
-        let value =
-            (self.service.decode_command)(&command, source).map_err(|why| Reply::Refused(self.cannot_read(&why)))?;
+        let value = (self.service.decode_command)(&command, source)
+            .map_err(|why| Reply::Refused(self.cannot_read(&why, source)))?;
         if !appends_names {
             let fits = self.oldest_release().encodings().contains(&encoding);
             return if fits { Ok(command) } else { self.for_earlier_release(&*value).map_err(Reply::Refused) };

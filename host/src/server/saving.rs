@@ -1,13 +1,15 @@
 //! Saves the state in the first encoding from which it comes back equal.
 //!
 //! The state is read back on another thread, while commands go on. So each further encoding starts again from the newest state.
+//! If all encodings fail, a last attempt repeats the first encoding with the slower comparison that can name the field.
 
 use raftarium_core::LogIndex;
 
 use super::Input;
 use super::applier::Applier;
-use crate::encoding::Oldest;
+use crate::encoding::{Encoding, Oldest};
 use crate::error::catch_panic;
+use crate::state::frozen::Detail;
 use crate::state::spool::Spool;
 
 /// Gets the index of the last entry, and the encoded state after it. The state was read back.
@@ -34,23 +36,27 @@ impl Applier {
         if self.state.uses_names() && saving.oldest != Oldest::WithNames {
             saving = Saving::new(Oldest::WithNames, saving.saver);
         }
-        let encodings = saving.oldest.encodings();
-        let encoding = encodings[saving.failures.len()];
+        let (encodings, attempt) = (saving.oldest.encodings(), saving.failures.len());
+        let (encoding, detail) = match encodings.get(attempt) {
+            Some(encoding) => (*encoding, Detail::Hash),
+            None => (encodings[0], Detail::Fields),
+        };
 
-        let freeze = || catch_panic(|| self.state.freeze(encoding, &self.folder)).flatten();
+        let freeze = || catch_panic(|| self.state.freeze(encoding, detail, &self.folder)).flatten();
         let (last, finish, inputs) = (self.last, self.halted.clone().map_or_else(freeze, Err), self.inputs.clone());
         self.background.run(move || match catch_panic(|| finish?()).flatten() {
             Ok(state) => {
-                if let (Some(why), Oldest::WithNames) = (saving.failures.first(), saving.oldest) {
-                    tracing::warn!("the state {}. In the named encoding, {why}", encoding.loss());
+                if saving.oldest == Oldest::WithNames && encoding != Encoding::Named {
+                    tracing::warn!("the state {}. In the named encoding, {}", encoding.loss(), saving.failures[0]);
                 }
                 (saving.saver)(Ok((last, state)));
             }
+            Err(why) if detail == Detail::Fields => {
+                saving.failures[0] = why;
+                (saving.saver)(Err(saving.oldest.describe_failures(&saving.failures)));
+            }
             Err(why) => {
                 saving.failures.push(why);
-                if saving.failures.len() == encodings.len() {
-                    return (saving.saver)(Err(saving.failures.swap_remove(0)));
-                }
                 // An error means that the server has ended.
                 _ = inputs.send(Input::SaveAgain(saving));
             }

@@ -12,7 +12,7 @@ use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
 use crate::encoding::Source;
-use crate::net::link::About;
+use crate::net::link::{About, Check};
 use crate::state::any::AnyState;
 use crate::sys::Locked;
 
@@ -99,6 +99,8 @@ impl Shared {
             needs_snapshot: condition.needs_snapshot(),
             is_at_least_0_1_4: true,
             is_at_least_0_1_5: true,
+            earlier_check: Check::Running,
+            is_at_least_0_1_6: true,
             // A check begins before its mark counts as applied. In this order, a running check never looks like a missed one.
             check: self.own_check.locked().check,
         }

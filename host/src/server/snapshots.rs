@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership, Payload};
+use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership, Payload, Settings};
 
 use super::applier::Job;
 use super::condition::Condition;
@@ -21,12 +21,28 @@ use crate::sys::File;
 const POSTPONED: u64 = 10;
 /// The pause after a state that can't be read back.
 const PAUSE: Duration = Duration::from_secs(60);
+/// A snapshot waits until it has at most this many times the bytes of the commands since the last one. A larger number would save
+/// more writing, but the log would take more memory, and a start would take longer.
+const SNAPSHOT_TO_LOG_MAX: u64 = 4;
+
+/// Decides how often the node asks for a snapshot.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Pace {
+    /// At the usual limits of the log, but only once the log is large enough beside the last snapshot.
+    #[default]
+    Proportional,
+    /// At the limit that the program has set.
+    Fixed,
+}
 
 /// The open file of the last snapshot, if there is one, with the entries after it.
 pub(crate) type ExportedLog = Backup<Option<Box<dyn File>>>;
 
 #[derive(Default)]
 pub(super) struct Snapshots {
+    pace: Pace,
+    /// The size of the newest snapshot.
+    bytes: u64,
     /// Whether the state is being encoded. That goes on even if a leader's snapshot arrives.
     is_saving: bool,
     is_writing: bool,
@@ -44,6 +60,11 @@ pub(super) struct Snapshots {
 }
 
 impl Snapshots {
+    /// `bytes` is the size of the snapshot from which the server starts.
+    pub(super) fn new(pace: Pace, bytes: u64) -> Self {
+        Self { pace, bytes, ..Self::default() }
+    }
+
     /// Returns the reason if snapshots pause after a failure.
     pub(super) fn failure(&self, now: Instant) -> Option<&str> {
         if now < self.not_before { self.failure.as_deref() } else { None }
@@ -53,14 +74,38 @@ impl Snapshots {
         self.not_before = Instant::ZERO;
     }
 
-    /// Notes that a new snapshot is on the disk.
-    pub(super) fn written(&mut self) {
+    /// Notes that a new snapshot of this size is on the disk.
+    pub(super) fn written(&mut self, bytes: u64) {
+        self.bytes = bytes;
         (self.is_writing, self.is_wanted, self.is_damaged) = (false, false, false);
         (self.failure, self.not_before) = (None, Instant::ZERO);
     }
 }
 
 impl Server {
+    /// Lifts the node's limits on the log while a snapshot would cost much more than the commands that it replaces.
+    ///
+    /// The server could instead put the node's request off. But the node would then no longer choose the moment, and it knows when
+    /// a new snapshot would ruin the transfer of the previous one. Without limits, it still asks if a follower needs a snapshot.
+    pub(super) fn pace_snapshots(&mut self, now: Instant) -> Result<()> {
+        if self.snapshots.pace == Pace::Fixed {
+            return Ok(());
+        }
+
+        let is_worthwhile = self.node.log().bytes() >= self.snapshots.bytes / SNAPSHOT_TO_LOG_MAX;
+        let has_limits = self.node.config().settings().snapshot_after_entries.is_some();
+        if is_worthwhile == has_limits {
+            return Ok(());
+        }
+
+        let change = move |settings: &mut Settings| {
+            let limits = if is_worthwhile { Settings::default() } else { Settings::plain() };
+            settings.snapshot_after_entries = limits.snapshot_after_entries;
+            settings.snapshot_after_bytes = limits.snapshot_after_bytes;
+        };
+        Ok(self.configure(now, Box::new(change))?)
+    }
+
     /// Begins the snapshot that the node waits for, unless an upgrade or a dispute postpones it.
     pub(super) fn offer_snapshot(&mut self) {
         if !self.snapshots.is_wanted && !self.lacks_switch_snapshot() {

@@ -182,7 +182,7 @@ impl Server {
             if about.version != self.service.version {
                 return Err(Obstacle::OtherVersion(id, about.version));
             }
-            if !about.is_at_least_0_1_5 {
+            if !about.is_at_least_0_1_6 {
                 return Err(Obstacle::EarlierRelease(id));
             }
             if about.is_halted {
@@ -239,7 +239,8 @@ impl fmt::Display for Obstacle {
             Self::Differ(one, other, index) => write!(
                 f,
                 "{one} and {other} have different data after entry {index}. Go back to the earlier program, and run `compare`. \
-                 If the data is the same there, `migrate` and `apply` of the new program don't give the same state"
+                 If the data is the same there, `migrate` and `apply` of the new program don't give the same state. The \
+                 order in a list counts, so sort what they take from a hash map"
             ),
         }
     }

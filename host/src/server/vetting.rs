@@ -64,15 +64,20 @@ impl Server {
     pub(super) fn vet(&self, command: &[u8]) -> Reply {
         match (self.service.decode_command)(command, Source::OtherVersion) {
             Ok(_) => Reply::Applied(Ok(Applied::Done)),
-            Err(why) => Reply::Refused(self.cannot_read(&why)),
+            Err(why) => Reply::Refused(self.cannot_read(&why, Source::OtherVersion)),
         }
     }
 
     /// Returns the reason for refusing a command that another program has sent.
-    pub(super) fn cannot_read(&self, why: &str) -> String {
+    pub(super) fn cannot_read(&self, why: &str, source: Source) -> String {
+        let advice = match source {
+            Source::OtherVersion => {
+                "Send it again after the upgrade. A new command waits by itself if `needs` returns its version"
+            }
+            _ => source.advice(),
+        };
         format!(
-            "{} runs version {}, which can't read this command: {why}. Send it again after the upgrade. A new command needs a \
-             new `VERSION`, and waits by itself if `needs` returns that version",
+            "{} runs version {}, which can't read this command: {why}. {advice}",
             self.node.id(),
             self.service.version
         )

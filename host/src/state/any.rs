@@ -9,10 +9,11 @@ use std::path::Path;
 use raftarium_core::sessions::SessionLimits;
 use raftarium_core::{Entry, Instant, LogIndex};
 
+use super::frozen::Detail;
 use super::spool::Spool;
 use super::{Skip, State, Step};
-use crate::encoding::Encoding;
 use crate::encoding::digest::Digest;
+use crate::encoding::{Encoding, Source};
 use crate::machine::{At, StateMachine};
 
 /// A [`StateMachine::Answer`].
@@ -34,10 +35,10 @@ pub(crate) trait AnyState: Send {
     /// Returns the position after the last applied entry.
     fn at(&self, index: LogIndex) -> At;
     fn next_expiry(&self, at: At) -> Option<u64>;
-    fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step;
+    fn apply(&mut self, entry: &Entry, skip: Option<Skip>, source: Source) -> Step;
     fn copy(&self) -> Option<Box<dyn AnyState>>;
     fn digest(&self) -> Result<Digest, String>;
-    fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<FinishSave, String>;
+    fn freeze(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<FinishSave, String>;
 }
 
 impl<M: StateMachine> AnyState for State<M> {
@@ -69,8 +70,8 @@ impl<M: StateMachine> AnyState for State<M> {
         self.machine.next_expiry(at)
     }
 
-    fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step {
-        State::apply(self, entry, skip)
+    fn apply(&mut self, entry: &Entry, skip: Option<Skip>, source: Source) -> Step {
+        State::apply(self, entry, skip, source)
     }
 
     fn copy(&self) -> Option<Box<dyn AnyState>> {
@@ -78,11 +79,11 @@ impl<M: StateMachine> AnyState for State<M> {
     }
 
     fn digest(&self) -> Result<Digest, String> {
-        Digest::of(&(&self.sessions, &self.machine))
+        State::digest(self)
     }
 
-    fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<FinishSave, String> {
-        let frozen = State::freeze(self, encoding, folder)?;
+    fn freeze(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<FinishSave, String> {
+        let frozen = State::freeze(self, encoding, detail, folder)?;
         Ok(Box::new(|| frozen.checked()))
     }
 }

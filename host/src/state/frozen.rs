@@ -4,10 +4,13 @@
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
+use serde::Serialize;
+
 use super::spool::{Spool, join};
 use super::stored::Head;
 use super::{KeptAnswers, State};
 use crate::encoding::digest::Digest;
+use crate::encoding::field_sums::{FieldSums, comes_back_changed};
 use crate::encoding::{Encoding, Fingerprint, Readable, Source, named};
 use crate::error::catch_panic;
 use crate::machine::StateMachine;
@@ -16,14 +19,24 @@ use crate::machine::StateMachine;
 /// pass over all bytes.
 const SHARES: usize = 8;
 
-/// The reason if the stored tokens come back, but the value doesn't. The original is gone by then, so no field can be named.
-const CHANGED: &str = "a value comes back changed. Look for a type with a rounded readable form, such as a size, and for an \
-                       untagged enum whose variants look alike";
+/// What is kept of the original state, to compare it with the state that is read back.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Detail {
+    /// Its hash, which shows whether a value has changed.
+    Hash,
+    /// Also a sum for each field, which shows where. This takes one further pass, which is slow.
+    Fields,
+}
 
 /// The state at one moment. The original can change in the meantime.
 pub(crate) enum Frozen<M: StateMachine> {
-    /// A cheap copy, its encoding, and the folder in which its bytes may wait.
-    Copy(State<M>, Encoding, PathBuf),
+    /// A cheap copy, which is still to be encoded. Its bytes may wait in `folder`.
+    Copy {
+        state: State<M>,
+        encoding: Encoding,
+        detail: Detail,
+        folder: PathBuf,
+    },
     Encoded(Encoded),
 }
 
@@ -33,23 +46,45 @@ pub(crate) struct Encoded {
     encoding: Encoding,
     /// The number of bytes before the state machine.
     start: usize,
-    sessions: Fingerprint,
-    machine: Fingerprint,
+    sessions: Original,
+    machine: Original,
+}
+
+/// The facts about a part of the state before it was encoded. The part itself has changed by the time that it is read back.
+struct Original {
+    fingerprint: Fingerprint,
+    fields: Option<FieldSums>,
+}
+
+impl Original {
+    fn of(value: &impl Serialize, encoding: Encoding, detail: Detail) -> Result<Self, String> {
+        let fields = (detail == Detail::Fields).then(|| FieldSums::of(value));
+        Ok(Self { fingerprint: encoding.fingerprint(value)?, fields })
+    }
+
+    /// Says that `read` differs from the original, with the field if it is known.
+    fn describe_change(&self, read: &impl Serialize) -> String {
+        match &self.fields {
+            Some(fields) => comes_back_changed(fields.first_difference(&FieldSums::of(read))),
+            None => comes_back_changed(None),
+        }
+    }
 }
 
 impl<M: StateMachine> State<M> {
     /// Returns a copy, if copies are cheap, and otherwise the encoded state. Its bytes may wait in `folder`.
-    pub(crate) fn freeze(&self, encoding: Encoding, folder: &Path) -> Result<Frozen<M>, String> {
+    pub(crate) fn freeze(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<Frozen<M>, String> {
         match self.copy() {
-            Some(copy) => Ok(Frozen::Copy(copy, encoding, folder.into())),
-            None => self.spool(encoding, folder).map(Frozen::Encoded),
+            Some(state) => Ok(Frozen::Copy { state, encoding, detail, folder: folder.into() }),
+            None => self.spool(encoding, detail, folder).map(Frozen::Encoded),
         }
     }
 
-    fn spool(&self, encoding: Encoding, folder: &Path) -> Result<Encoded, String> {
+    fn spool(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<Encoded, String> {
         let mut spool = Spool::new(folder, M::SNAPSHOT_MEMORY);
         let start = self.write(encoding, &mut spool)?;
-        let (sessions, machine) = (encoding.fingerprint(&self.sessions)?, encoding.fingerprint(&self.machine)?);
+        let sessions = Original::of(&self.sessions, encoding, detail)?;
+        let machine = Original::of(&self.machine, encoding, detail)?;
         Ok(Encoded { spool, encoding, start, sessions, machine })
     }
 }
@@ -58,7 +93,7 @@ impl<M: StateMachine> Frozen<M> {
     /// Returns the encoded state, after it has read back an equal state.
     pub(crate) fn checked(self) -> Result<Spool, String> {
         let encoded = match self {
-            Self::Copy(state, encoding, folder) => state.spool(encoding, &folder)?,
+            Self::Copy { state, encoding, detail, folder } => state.spool(encoding, detail, &folder)?,
             Self::Encoded(encoded) => encoded,
         };
 
@@ -85,7 +120,10 @@ impl Encoded {
         let mut rest = &bytes[..self.start];
         Head::take(&mut rest)?;
         let sessions: KeptAnswers<M> = self.encoding.take(&mut rest, Source::SameVersion)?;
-        if self.sessions.matches(&sessions) && rest.is_empty() { Ok(()) } else { Err(CHANGED.into()) }
+        if self.sessions.fingerprint.matches(&sessions) && rest.is_empty() {
+            return Ok(());
+        }
+        Err(self.sessions.describe_change(&sessions))
     }
 
     fn read_machine_back<M: StateMachine>(&self) -> Result<(), String> {
@@ -97,14 +135,16 @@ impl Encoded {
         let mut rest = &bytes[self.start..];
         let machine = State::<M>::take_own_machine(self.encoding, &mut rest)?;
         let ends_at_time = matches!(postcard::take_from_bytes::<u64>(rest), Ok((_, [])));
-        if self.machine.matches(&machine) && ends_at_time {
+        if self.machine.fingerprint.matches(&machine) && ends_at_time {
             return Ok(());
         }
 
-        // With a limit on memory, the state machine was only decoded. A comparison can name the field.
+        let change = self.machine.describe_change(&machine);
+
+        // With a limit on memory, changed values were accepted so far. A comparison of the tokens can also show such a value.
         drop(machine);
         self.encoding.take::<Readable<M>>(&mut &bytes[self.start..], Source::SameVersion)?;
-        Err(CHANGED.into())
+        Err(change)
     }
 
     /// Compares a state machine whose bytes wait on the disk, with only a share of its elements in memory at a time. False means
@@ -117,7 +157,7 @@ impl Encoded {
         // No element has the remainder `SHARES`, so this share has only the values outside of lists, which each share repeats.
         let Some(outside) = self.sum_of_share::<M>(SHARES) else { return false };
         let add = |sum: u64, nth| Some(sum.wrapping_add(self.sum_of_share::<M>(nth)?).wrapping_sub(outside));
-        (0..SHARES).try_fold(outside, add) == Some(self.machine.digest.sum)
+        (0..SHARES).try_fold(outside, add) == Some(self.machine.fingerprint.digest.sum)
     }
 
     fn sum_of_share<M: StateMachine>(&self, nth: usize) -> Option<u64> {
@@ -175,7 +215,7 @@ mod tests {
     fn save<T: Default + Serialize + DeserializeOwned + Send + 'static>(value: T) -> Verdict {
         let folder = raftarium_kit::Folder::new("lean");
         let state = State { uses_names: true, ..State::with(Lean(value)) };
-        let encoded = state.spool(Encoding::Named, &folder).expect("an encoding");
+        let encoded = state.spool(Encoding::Named, Detail::Hash, &folder).expect("an encoding");
         assert!(encoded.spool.in_memory().is_none());
 
         let is_read_in_shares = encoded.comes_back_in_shares::<Lean<T>>();
@@ -240,8 +280,10 @@ mod tests {
         assert_eq!(save(Nested(Some(names("B")))), Verdict::Refused);
 
         let state = State::with(Lean(Nested(Some(names("B")))));
-        let refusal =
-            state.freeze(Encoding::Named, &raftarium_kit::Folder::new("lean")).and_then(Frozen::checked).err();
+        let refusal = state
+            .freeze(Encoding::Named, Detail::Hash, &raftarium_kit::Folder::new("lean"))
+            .and_then(Frozen::checked)
+            .err();
         assert!(refusal.as_ref().is_some_and(|why| why.contains("[13][17]")), "{refusal:?}");
     }
 
@@ -249,6 +291,24 @@ mod tests {
     fn a_value_that_an_earlier_release_has_not_compared_does_not_prevent_a_start() {
         let bytes = State::with(Lean(vec![Lowercase("A".into())])).encode(Encoding::Named).expect("a text");
         assert!(State::<Lean<Vec<Lowercase>>>::decode(&bytes).is_ok());
+    }
+
+    #[test]
+    fn a_limit_on_memory_hides_no_renamed_field_at_a_start() {
+        #[derive(Serialize, Deserialize)]
+        #[serde(tag = "op")]
+        enum Before {
+            Ship { note: Option<String> },
+        }
+        #[derive(Serialize, Deserialize)]
+        #[serde(tag = "op")]
+        enum After {
+            Ship { remark: Option<String> },
+        }
+
+        let state = State::with(Lean(vec![Before::Ship { note: Some("fragile".into()) }]));
+        let refusal = State::<Lean<Vec<After>>>::decode(&state.encode(Encoding::Named).expect("a text")).err();
+        assert!(refusal.as_ref().is_some_and(|why| why.contains("`[0].note`")), "{refusal:?}");
     }
 
     #[test]

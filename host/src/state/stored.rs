@@ -23,8 +23,6 @@ use crate::machine::{Migration, StateMachine};
 /// A clock that is set shows a time from 2001 to 2286, in microseconds.
 const PLAUSIBLE: std::ops::Range<u64> = 1_000_000_000_000_000..10_000_000_000_000_000;
 
-const NEEDS_VERSION: &str = "A change of the state needs a new version, and a migration";
-
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Head {
     /// The version of the program that wrote the state machine.
@@ -122,15 +120,16 @@ impl<M: StateMachine> State<M> {
         let sessions = head.layout.encoding().take(&mut rest, source).map_err(|why| {
             format!(
                 "a session keeps an answer of version {0}: {why}. Use version {0}, or a program whose type of answers can still \
-                 read it",
-                head.program
+                 read it. {1}",
+                head.program,
+                source.advice()
             )
         })?;
         let machine = Self::take_machine(head, &mut rest)?;
 
         let time = if rest.is_empty() { None } else { take_postcard(&mut rest).ok() };
         if !rest.is_empty() || !is_time(time, all) {
-            return Err(format!("it has other fields than this program reads. {NEEDS_VERSION}"));
+            return Err(format!("it has other fields than this program reads. {}", source.advice()));
         }
 
         let (time, uses_names) = (Instant::from_micros(time.unwrap_or(0)), head.layout.is_after_switch());
@@ -141,8 +140,10 @@ impl<M: StateMachine> State<M> {
         if head.program < M::VERSION {
             let failed = |why| {
                 format!(
-                    "its migration from version {0} fails: {why}. Use version {0}, or a program whose `migrate` can read that state",
-                    head.program
+                    "its migration from version {0} fails: {why}. Use version {0}, or a program whose `migrate` can read that \
+                     state. {1}",
+                    head.program,
+                    Source::OtherVersion.advice()
                 )
             };
             let stored = *bytes;
@@ -157,14 +158,15 @@ impl<M: StateMachine> State<M> {
             return Ok(machine);
         }
 
-        Self::take_own_machine(head.layout.encoding(), bytes).map_err(|why| format!("{why}. {NEEDS_VERSION}"))
+        Self::take_own_machine(head.layout.encoding(), bytes)
+            .map_err(|why| format!("{why}. {}", Source::SameVersion.advice()))
     }
 
     /// Takes a state machine that has the version of this program.
     pub(super) fn take_own_machine(encoding: Encoding, bytes: &mut &[u8]) -> Result<M, String> {
         // With a limit on memory, release 0.1.4 has stored values without comparing them. A `Deserialize` that changes one of them
         // must not keep the same program from starting, because the log may be gone.
-        let source = if M::SNAPSHOT_MEMORY.is_some() { Source::Admitted } else { Source::SameVersion };
+        let source = if M::SNAPSHOT_MEMORY.is_some() { Source::Uncompared } else { Source::SameVersion };
         encoding.take(bytes, source).map(|Readable(machine)| machine)
     }
 }
@@ -213,7 +215,7 @@ mod tests {
 
         // These fields would take all bytes of the time, or one of them.
         for error in [State::<Wider<u64>>::decode(&bytes).err(), State::<Wider<u8>>::decode(&bytes).err()] {
-            assert!(error.is_some_and(|why| why.contains(NEEDS_VERSION)));
+            assert!(error.is_some_and(|why| why.contains(Source::SameVersion.advice())));
         }
         assert!(State::<Wider<()>>::decode(&bytes).is_ok());
     }

@@ -42,9 +42,17 @@ pub(crate) enum Task {
 pub(crate) enum Report {
     /// This write is durable, and so are all before it. They have taken this time.
     Written(PersistId, Duration),
-    /// The leader's snapshot is durable. It may need another version of the program.
-    Installed(PersistId, Result<Box<dyn AnyState>, String>),
-    Compacted(LogIndex),
+    /// The leader's snapshot is durable, and has this many bytes. It may need another version of the program.
+    Installed {
+        id: PersistId,
+        state: Result<Box<dyn AnyState>, String>,
+        bytes: u64,
+    },
+    /// The server's own snapshot up to this entry is durable, and has this many bytes.
+    Compacted {
+        index: LogIndex,
+        bytes: u64,
+    },
     /// These skips are durable.
     Skipped(BTreeMap<LogIndex, Skip>),
     Chunk(ChunkRequest, Vec<u8>, u64),
@@ -95,7 +103,7 @@ impl Disk {
                 Task::Install(id, state) => {
                     let bytes = self.storage.install(&state)?;
                     let state = catch_panic(|| (self.decode)(&bytes)).flatten();
-                    (self.report)(Report::Installed(id, state));
+                    (self.report)(Report::Installed { id, state, bytes: self.storage.snapshot_bytes() });
                 }
                 Task::Compact(start, state) => {
                     let (path, base, tasks) = (self.storage.begin_compaction(&start)?, start.base, self.tasks.clone());
@@ -110,7 +118,7 @@ impl Disk {
                 Task::SnapshotWritten(_, Err(_)) if self.background.stops() => {}
                 Task::SnapshotWritten(base, written) => {
                     if self.storage.end_compaction(base, written?)? {
-                        (self.report)(Report::Compacted(base.index));
+                        (self.report)(Report::Compacted { index: base.index, bytes: self.storage.snapshot_bytes() });
                     }
                 }
                 Task::Read(request) => {

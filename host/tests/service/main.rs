@@ -7,8 +7,10 @@ mod limits;
 mod operating;
 mod problems;
 mod repairs;
+mod snapshots;
 mod start;
 mod types;
+mod upgrades;
 mod values;
 mod versions;
 

@@ -1,4 +1,4 @@
-//! Random values of many types and attributes of `serde` come back equal: as commands, as answers, from snapshots and from backups.
+//! Random values of many types and attributes of `serde` come back equal: as commands, as answers, from logs, snapshots and backups.
 //! The comparison is the derived `Debug`, so it doesn't depend on the library's own equality.
 //!
 //! `RAFTARIUM_SEEDS=0..1000 cargo test -p raftarium --test service values::` tries more seeds.
@@ -330,6 +330,11 @@ fn values_come_back_equal(part: Part) {
         }
         assert_eq!(state(&follower), expected, "{replay}");
 
+        // A start compares the commands in the log, which must not refuse a command of the same program.
+        follower.stop().wait().expect("it stops");
+        let follower = open::<Echo>(&folder, "S2", usual);
+        assert_eq!(state(&follower), expected, "{replay}");
+
         follower.snapshot().wait().expect(&replay);
         follower.stop().wait().expect("it stops");
         let follower = open::<Echo>(&folder, "S2", usual);
@@ -355,5 +360,23 @@ fn a_value_that_cannot_come_back_is_refused_with_the_cause() {
     let refusal = server.apply(wide).wait();
     assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("i128")), "{refusal:?}");
     assert_eq!(state(&server), "[]");
+    server.stop().wait().expect("it stops");
+}
+
+#[test]
+fn a_state_whose_values_need_different_encodings_is_refused_with_the_field() {
+    let folder = Folder::new("refused");
+    raftarium::create(folder.join("S1"), &create(&folder, "S", 1)).expect("a new server");
+    let server = open::<Echo>(&folder, "S1", Duration::from_millis(20));
+
+    // The address needs its readable form here, and the size needs its compact form.
+    let address = Any::Untagged(Untagged::Address { address: [192, 0, 2, 1].into() });
+    for value in [address, Any::Size(Size(ByteSize::gb(5)))] {
+        server.apply(value).wait().expect("each value fits into an encoding");
+    }
+    let refusal = server.snapshot().wait().expect_err("no encoding has both values").to_string();
+    for words in ["[…]::Size` comes back changed", "With CBOR instead", "With `postcard` instead"] {
+        assert!(refusal.contains(words), "{refusal}");
+    }
     server.stop().wait().expect("it stops");
 }

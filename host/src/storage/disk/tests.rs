@@ -49,7 +49,7 @@ fn writes_do_not_wait_for_a_snapshot() {
         assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Written(id, _)) if id == write));
     }
     drop(unblock);
-    assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Compacted(LogIndex(1)))));
+    assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Compacted { index: LogIndex(1), .. })));
     disk.send(Task::Stop).expect("it runs");
     thread.join().expect("it does not panic");
 }
@@ -60,7 +60,7 @@ fn a_late_snapshot_never_replaces_that_of_the_leader_for_the_same_entry() {
     let (last, right) = (log.base, snapshot_file::with_checksum(b"the leader's state".into()));
     disk.send(Task::Keep(ReceivedChunk { last, offset: 0, data: right.clone().into(), done: true })).expect("it runs");
     disk.send(Task::Install(nth(1), log)).expect("it runs");
-    assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Installed(..))));
+    assert!(matches!(reports.recv_timeout(LIMIT), Ok(Report::Installed { .. })));
     background.run(move || _ = disk.send(Task::Stop));
     drop(unblock);
     thread.join().expect("it does not panic");
