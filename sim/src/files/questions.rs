@@ -32,8 +32,15 @@ pub struct Entry {
     pub answer: String,
     /// The source, such as `§5.4.2` of the paper or `dissertation §6.4`.
     pub section: String,
-    /// The runs that show the answer, with the main one first.
+    /// The runs that show the answer, with the main one first. Links name a run by its position, so no run ever moves.
     pub runs: Vec<Showing>,
+}
+
+impl Entry {
+    /// Returns the runs that the entry offers to its readers, with their positions.
+    pub fn listed_runs(&self) -> impl DoubleEndedIterator<Item = (usize, &Showing)> {
+        self.runs.iter().enumerate().filter(|(_, run)| !run.is_unlisted)
+    }
 }
 
 /// The moment of a run that shows an answer.
@@ -46,6 +53,9 @@ pub struct Showing {
     /// For a scenario or a mistake, the number of the beat, from 1. For a whiteboard, the number of played lines, or
     /// `None` for all of them.
     pub step: Option<usize>,
+    /// Whether only its address opens the run, because the entry no longer offers it.
+    #[serde(default, rename = "unlisted")]
+    pub is_unlisted: bool,
     /// The run.
     #[serde(flatten)]
     pub source: Source,

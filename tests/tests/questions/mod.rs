@@ -21,23 +21,6 @@ use raftarium_tests::numbered_files;
 /// whiteboard and in a running cluster.
 const FITTING_PERCENT_MAX: usize = 5;
 
-/// The mistakes whose pictures explain no answer. Their harm is a detail of one implementation, or is hidden in a crowd
-/// of servers. `docs/museum.md` lists them with the others.
-const MISTAKES_WITHOUT_QUESTION: [&str; 12] = [
-    "09-take-higher-term-for-vote",
-    "23-leave-joint-twice",
-    "25-echo-old-round",
-    "26-mix-snapshots",
-    "27-forget-transfer-restart",
-    "31-forget-oldest-rounds",
-    "34-forget-vote-on-step-down",
-    "35-resend-slow-chunks",
-    "36-count-unapplied-bytes",
-    "37-believe-old-removal",
-    "39-call-demoted-removed",
-    "41-ask-once-for-snapshot",
-];
-
 fn groups() -> impl Iterator<Item = Value> {
     let files = numbered_files("questions").into_iter();
     files.map(|(name, text)| serde_json::from_str(&text).unwrap_or_else(|error| panic!("{name}: {error}")))
@@ -141,14 +124,14 @@ fn a_wrong_moment_and_false_or_weak_facts_are_noticed() {
 }
 
 #[test]
-fn only_the_listed_mistakes_are_under_no_question() {
+fn every_scenario_mistake_and_example_is_under_a_question() {
     let used: Vec<Source> = entries().into_iter().flat_map(|entry| entry.runs).map(|run| run.source).collect();
 
     let scenarios = numbered_files("scenarios").into_iter().map(|(name, _)| Source::Scenario(name));
     let mistakes = numbered_files("mistakes").into_iter().map(|(name, _)| Source::Mistake(name));
     let examples = EXAMPLES.iter().map(|example| Source::Example(example.name.into()));
     let unused: Vec<_> = scenarios.chain(mistakes).chain(examples).filter(|source| !used.contains(source)).collect();
-    assert_eq!(unused, MISTAKES_WITHOUT_QUESTION.map(|name| Source::Mistake(name.into())));
+    assert_eq!(unused, []);
 }
 
 #[test]
@@ -166,6 +149,7 @@ fn every_entry_is_complete_and_has_its_own_address_and_questions() {
         }
 
         assert!(entry.answer.ends_with('.') && !entry.section.is_empty() && !entry.runs.is_empty(), "{id}");
+        assert!(!entry.runs[0].is_unlisted, "{id}");
         assert!(entry.runs.iter().all(|run| !run.title.is_empty() && run.see.ends_with('.')), "{id}");
     }
 }

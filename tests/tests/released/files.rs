@@ -153,8 +153,12 @@ fn all_released_lessons_still_have_their_names() {
 /// A link names a question by its ID, and a run by its position.
 #[test]
 fn all_released_questions_still_have_their_ids_and_runs() {
-    // Each of these entries had one run, and now opens with another run that shows its answer better.
-    const REPLACED: [&str; 2] = ["find-leader", "repair"];
+    // The only links that open another run than in their release. Both runs answer the same question, and 0.1.5 has
+    // released the new run at the same address.
+    const REPLACED: [(&str, &str); 2] = [
+        ("repair scenario=06-figure-7", "repair board"),
+        ("find-leader scenario=40-repeated-message", "find-leader scenario=44-forwarded-write"),
+    ];
 
     let files = fs::read_dir(sample("../../static/questions")).expect("the library");
     let mut entries = Vec::new();
@@ -165,7 +169,10 @@ fn all_released_questions_still_have_their_ids_and_runs() {
         }
     }
 
-    for line in text("2d3de3e0/questions.txt").lines() {
+    let (first, later) = (text("2d3de3e0/questions.txt"), text("496930bf/questions.txt"));
+    let first = first.lines().map(|line| REPLACED.iter().find(|(old, _)| *old == line).map_or(line, |(_, new)| new));
+
+    for line in first.chain(later.lines()) {
         let (id, sources) = line.split_once(' ').expect("an ID and its runs");
         let entry = entries.iter().find(|entry| entry["id"] == id).unwrap_or_else(|| panic!("#question={id} is gone"));
         for (position, source) in sources.split(' ').enumerate() {
@@ -174,14 +181,7 @@ fn all_released_questions_still_have_their_ids_and_runs() {
                 Some((kind, name)) => run[kind] == name,
                 None => run.get(source).is_some(),
             };
-
-            // A link beyond the last run opens the main run. `questions` lists the mistakes that are left out.
-            let is_left_out = run.is_null() && source.starts_with("mistake=");
-            assert!(
-                is_same || is_left_out || REPLACED.contains(&id),
-                "#question={id}&run={} no longer opens {source}",
-                position + 1
-            );
+            assert!(is_same, "#question={id}&run={} no longer opens {source}", position + 1);
         }
     }
 }

@@ -54,7 +54,7 @@ impl Site<'_> {
         }
 
         body += "<h2>Step through it</h2>\n";
-        for (position, run) in runs.iter().enumerate() {
+        for (position, run) in runs.iter().enumerate().filter(|(_, run)| run["unlisted"] != true) {
             body += &run_card(&id, position, run);
         }
 

@@ -36,6 +36,15 @@ fn a_page_links_to_its_runs_and_its_neighbours() {
 }
 
 #[test]
+fn a_page_leaves_out_an_unlisted_run_and_keeps_the_positions_of_the_others() {
+    let mut group = group(&["one"]);
+    group["entries"][0]["runs"] = json!([{ "title": "a" }, { "title": "b", "unlisted": true }, { "title": "c" }]);
+
+    let page = Site { address: "", style: "" }.entry_page(&group["entries"][0], &group, "");
+    assert!(!page.contains("run=2") && page.contains("run=3\">c<"), "{page}");
+}
+
+#[test]
 fn only_a_public_address_gives_canonical_links_and_a_sitemap() {
     const SITE: &str = "https://example.org/a&b/";
     let sitemap = published(SITE, SITEMAP).expect("a sitemap");

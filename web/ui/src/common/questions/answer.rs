@@ -35,6 +35,7 @@ pub(crate) fn AnswerBar() -> Html {
 
     let Some(answered) = shown else { return Html::default() };
     let entry = &answered.entry;
+    let runs = answered.offered_runs();
     let moment = if answered.step == 0 { "At the start".to_owned() } else { format!("At step {}", answered.step) };
     html! {
         <section key={entry.id.clone()} id={ANSWER} tabindex="-1" class="answer-bar" aria-label="Question and answer">
@@ -48,9 +49,9 @@ pub(crate) fn AnswerBar() -> Html {
                     </button>{ " " }
                     <span class="cited" role="status">{ report.as_str() }</span>
                 </p>
-                if entry.runs.len() > 1 {
+                if runs.len() > 1 {
                     <div class="its-runs" role="group" aria-label="Runs">
-                        { for (0..entry.runs.len()).map(|run| run_button(&dispatch, &answered, run)) }
+                        { for runs.iter().map(|&run| run_button(&dispatch, &answered, run)) }
                     </div>
                 }
                 <p class="to-see">

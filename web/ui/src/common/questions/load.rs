@@ -81,7 +81,7 @@ pub(super) async fn load(
                 at: None,
                 beat: step.saturating_sub(1),
                 title: Some(answered.showing().title.clone()),
-                next: entry.runs.get(answered.run + 1).map(|next| next.title.clone()),
+                next: answered.neighbour(1).map(|next| entry.runs[next].title.clone()),
                 own: None,
             }))
         }

@@ -8,7 +8,7 @@ use crate::facts::questions::Questions;
 use crate::fixture::{after, in_static, questions, start};
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::lesson::Turn;
-use crate::state::learn::questions::Answered;
+use crate::state::learn::questions::{Answered, Content};
 use crate::state::{BoardAction, Dialog, OpenAction, PlaceAction, Shelf, State};
 
 /// Follows a link, and loads its files from the repository.
@@ -42,6 +42,41 @@ fn every_entry_opens_at_its_moment_and_keeps_its_address() {
         if let Some(taught) = state.place.lesson() {
             assert_eq!(Some(state.playback.now), taught.shown().map(|beat| beat.until), "{}", entry.id);
         }
+    }
+}
+
+#[test]
+fn an_unlisted_run_opens_at_its_address_and_its_step() {
+    let questions = questions();
+    let mut opened = 0;
+    for entry in questions.entries() {
+        for (position, run) in entry.runs.iter().enumerate().filter(|(_, run)| run.is_unlisted) {
+            let Source::Mistake(name) = &run.source else { panic!("{}: this test knows only stories", entry.id) };
+            let link = format!("{}&run={}&step=2", link_to(entry), position + 1);
+            let state = follow(start(), &questions, &link);
+
+            let answered = Answered::shown_in(&state).expect(&link);
+            assert_eq!(answered.content, Content::File(Shelf::Mistakes, name.clone()), "{link}");
+            assert_eq!(state.place.lesson().map(|taught| taught.beat), Some(1), "{link}");
+            assert_eq!(state.link(None), Ok(link));
+            opened += 1;
+        }
+    }
+    assert!(opened > 0);
+}
+
+#[test]
+fn an_unlisted_run_is_offered_only_while_it_is_displayed() {
+    let questions = questions();
+    let offered = |state: &State| Answered::shown_in(state).expect("an answer").offered_runs();
+
+    // The runs 2 to 4 of this entry are unlisted.
+    for (run, positions) in [(1, &[0][..]), (3, &[0, 2])] {
+        let state = follow(start(), &questions, &format!("#question=snapshot-crash&run={run}"));
+        assert_eq!(offered(&state), positions);
+
+        let beyond = after(state, [PlaceAction::Learn(Turn::NextLesson).into()]);
+        assert_eq!(beyond.panels.dialog, Some(Dialog::Library(Shelf::Questions)), "{run}");
     }
 }
 

@@ -94,7 +94,7 @@ impl Ranking {
         let mut wordings = vec![entry.keywords.as_str()];
         wordings.extend(entry.also.iter().map(String::as_str));
         let mut rest = vec![entry.answer.as_str(), &entry.section];
-        rest.extend(entry.runs.iter().map(|run| run.title.as_str()));
+        rest.extend(entry.listed_runs().map(|(_, run)| run.title.as_str()));
 
         self.push(&Texts { title: &entry.question, wordings: &wordings, rest: &rest }, 1.0);
     }

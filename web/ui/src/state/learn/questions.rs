@@ -58,7 +58,7 @@ pub(crate) enum Loaded {
 }
 
 impl Answered {
-    /// Chooses a run of an entry, or its main run if an old link names a run that is gone. `None` if the entry is invalid.
+    /// Chooses a run of an entry, or its main run if the entry has no such position. `None` if the entry is invalid.
     pub(crate) fn new(entry: &Entry, run: usize) -> Option<Self> {
         let run = if run < entry.runs.len() { run } else { 0 };
         let showing = entry.runs.get(run)?;
@@ -120,6 +120,18 @@ impl Answered {
 
     pub(crate) fn showing(&self) -> &Showing {
         &self.entry.runs[self.run]
+    }
+
+    /// Returns the positions of the runs that the answer offers: the listed runs, and the displayed run.
+    pub(crate) fn offered_runs(&self) -> Vec<usize> {
+        (0..self.entry.runs.len()).filter(|&run| run == self.run || !self.entry.runs[run].is_unlisted).collect()
+    }
+
+    /// Returns the position of the offered run that is `beside` places after the displayed run.
+    pub(crate) fn neighbour(&self, beside: isize) -> Option<usize> {
+        let offered = self.offered_runs();
+        let place = offered.iter().position(|&run| run == self.run)?;
+        offered.get(place.checked_add_signed(beside)?).copied()
     }
 
     /// Returns the request for a run of the same entry.

@@ -43,8 +43,8 @@ pub(super) fn leave_story(state: &mut State, neighbour: Wanted) {
         return;
     };
 
-    match answered.run.checked_add_signed(neighbour.beside) {
-        Some(run) if run < answered.entry.runs.len() => state.opening.wanted = Some(Rc::new(answered.wanted(run))),
-        _ => state.panels.show_dialog(Dialog::Library(Shelf::Questions), true),
+    match answered.neighbour(neighbour.beside) {
+        Some(run) => state.opening.wanted = Some(Rc::new(answered.wanted(run))),
+        None => state.panels.show_dialog(Dialog::Library(Shelf::Questions), true),
     }
 }
