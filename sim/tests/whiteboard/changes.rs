@@ -89,6 +89,17 @@ fn a_board_of_version_2_keeps_its_run() {
 }
 
 #[test]
+fn a_board_of_version_2_without_steps_keeps_its_harm() {
+    for change in ["without saving the vote", "without saving entries", "without saving the term"] {
+        for rest in ["", "\n\n# What goes wrong?"] {
+            let text = upgrade_from(2, &format!("3 servers\n{change}{rest}"));
+            assert_eq!(text.lines().nth(1), Some(change));
+            assert_eq!(whiteboard(&text).search_harm().finish().found, Some(true), "{text}");
+        }
+    }
+}
+
+#[test]
 fn a_board_of_version_2_keeps_the_sentences_above_its_logs() {
     assert_eq!(upgrade_from(2, "A sentence.\nS1: 1\nS2: 1"), "# A sentence.\nS1: 1\nS2: 1");
 }

@@ -60,8 +60,15 @@ fn mark_sentences(text: &str) -> String {
     marked
 }
 
-/// Replaces each line `without saving …` of version 2 by the line for its bug.
+/// Replaces each line `without saving …` of version 2 by the line for its bug, so that the steps keep their run.
+///
+/// A board without steps has no run to keep. Its lines stay, because the search for harm doesn't know these bugs.
 fn name_early_replies(text: &str) -> String {
+    let board = lines_within_limits(text).and_then(read_lines);
+    if !board.is_ok_and(|board| board.lines.iter().any(|line| matches!(line.step, Some(Ok(_))))) {
+        return text.into();
+    }
+
     let mut raw = clean::raw_lines(text);
     for line in clean::lines(text) {
         let Some(Ok(change)) = changes::read(&line.words, Mistakes::NONE) else { continue };

@@ -123,4 +123,10 @@ mod tests {
         assert_eq!(open(&link).logs, "3 servers\nwithout saving the vote");
         assert_eq!(open(&link.replace("=3.", "=2.")).logs, "3 servers\nwithout saving the vote before replying");
     }
+
+    #[test]
+    fn a_link_of_version_2_without_steps_keeps_its_line_for_the_search() {
+        let draft = open("#whiteboard=2.M1YoTi0qSy0q5irPLMnILy1RKE4sy8xLVyjJSFUoyy9JBQA");
+        assert_eq!(draft.logs, "3 servers\nwithout saving the vote");
+    }
 }

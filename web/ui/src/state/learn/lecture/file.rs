@@ -3,8 +3,9 @@
 //! A part names its content wherever it can, because the whole file must fit into a QR code. Reading checks only the
 //! form, so that an unfinished draft can be stored. [`Lecture::check`] decides whether a class can get it.
 
+use raftarium_sim::core::Persistent;
 use raftarium_sim::share::text::NOTATION;
-use raftarium_sim::whiteboard::{EXAMPLES, Example, upgrade_from};
+use raftarium_sim::whiteboard::{self, EXAMPLES, Example, upgrade_from};
 use serde_json::{Map, Value, json};
 
 use super::own::Own;
@@ -100,7 +101,8 @@ impl Lecture {
 
         // Older pages can open the lecture as long as its whiteboards mean the same to them.
         let boards = || self.parts.iter().filter_map(|part| part.content.board());
-        let fits = |version: &u32| boards().all(|text| upgrade_from(*version, text) == text);
+        let fits =
+            |version: &u32| boards().all(|text| upgrade_from(*version, text) == text && !forgets_on_restart(text));
         let version = (1..NOTATION).find(fits).unwrap_or(NOTATION);
         format!("{{\"version\":{version},\"title\":{},\"parts\":[\n{parts}\n]}}\n", json!(self.title))
     }
@@ -121,6 +123,12 @@ impl Lecture {
     pub(crate) fn minutes(&self) -> u32 {
         self.parts.iter().map(|part| part.minutes).sum()
     }
+}
+
+/// Whether a whiteboard has a line `without saving …`. Older pages give it another meaning in a file before version 3,
+/// even where today's page leaves the line as it is.
+fn forgets_on_restart(text: &str) -> bool {
+    whiteboard::read(text).is_ok_and(|board| Persistent::ALL.into_iter().any(|part| board.changes.forgets(part)))
 }
 
 /// Gives the whiteboard of a part today's notation.

@@ -373,10 +373,13 @@ fn a_lecture_of_version_2_keeps_its_lines_and_refuses_a_picture_with_an_unread_l
 }
 
 #[test]
-fn only_a_lecture_of_version_3_lets_a_restart_forget_the_vote() {
+fn a_lecture_of_version_2_lets_a_restart_forget_the_vote_only_in_a_board_without_steps() {
     let saved = sample("0.1.5/lecture-3.json").to_json();
     assert!(saved.starts_with(r#"{"version":3,"#) && saved.contains(r#"saving the vote""#), "{saved}");
 
-    let older = Lecture::read(&saved.replace(r#""version":3"#, r#""version":2"#)).expect("a lecture");
-    assert!(older.to_json().contains("without saving the vote before replying"));
+    let older = saved.replace(r#""version":3"#, r#""version":2"#);
+    assert_eq!(Lecture::read(&older).expect("a lecture").to_json(), saved);
+
+    let with_step = Lecture::read(&older.replace("the vote", "the vote\\nS1 wins")).expect("a lecture");
+    assert!(with_step.to_json().contains("without saving the vote before replying"));
 }
