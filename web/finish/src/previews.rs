@@ -1,16 +1,22 @@
 //! Writes a small page for each attack, and for each language of the tour. Chats show its title and its picture below a
 //! link, and a browser continues to the attack or the tour.
 //!
-//! The main page can't do this, because a chat never sees the part of a link after `#`.
+//! The main page can't do this, because a chat never sees the part of a link after `#`. It has one preview for all its
+//! addresses, with the picture of the tour.
 
 use std::path::Path;
 use std::{fs, io};
 
 use serde_json::Value;
 
-use crate::files::{escape_html, files, read_json, source};
+use crate::files::{escape_html, files, read_json, replace_in, source};
 
 const TEMPLATE: &str = "preview.html";
+/// The word in `static/index.html` that stands for the full address of its picture.
+const PICTURE_OF_MAIN_PAGE: &str = "PREVIEW_PICTURE";
+const PICTURE_OF_TOUR: &str = "tour/preview.png";
+/// The name of all attacks together. The first attack has it as its title, too.
+const ATTACKS: &str = "Make it lie";
 const ABOUT_ATTACKS: &str = "This cluster promises that a confirmed write is never lost. Can you make it lie?";
 
 /// The content of such a page.
@@ -38,18 +44,28 @@ impl Preview<'_> {
 
 /// Completes the page in `folder`, which already has the files of the attacks and of the tour.
 pub(crate) fn add_previews(folder: &Path, address: &str) -> io::Result<()> {
+    complete_main_page(folder, address)?;
     write_for_attacks(&folder.join("attacks"), address)?;
     write_for_tour(&folder.join("tour"), address)
+}
+
+fn complete_main_page(folder: &Path, address: &str) -> io::Result<()> {
+    let picture = escape_html(&format!("{address}{PICTURE_OF_TOUR}"));
+    replace_in(&folder.join("index.html"), PICTURE_OF_MAIN_PAGE, &picture)
 }
 
 fn write_for_attacks(folder: &Path, address: &str) -> io::Result<()> {
     for file in files(folder)? {
         let Some(name) = file.strip_suffix(".json").filter(|name| *name != "index") else { continue };
         let level = read_json(&folder.join(&file))?;
+        let title = match level["title"].as_str().unwrap_or_default() {
+            ATTACKS => ATTACKS.to_owned(),
+            title => format!("{ATTACKS}: {title}"),
+        };
 
         let preview = Preview {
             language: "en",
-            title: &format!("Make it lie: {}", level["title"].as_str().unwrap_or_default()),
+            title: &title,
             description: ABOUT_ATTACKS,
             picture: &format!("{address}attacks/preview.png"),
             route: &format!("attack={name}"),
@@ -74,7 +90,7 @@ fn write_for_tour(folder: &Path, address: &str) -> io::Result<()> {
             language: tag,
             title: text("/page/title").unwrap_or_default(),
             description: text("/texts/welcome").unwrap_or_default(),
-            picture: &format!("{address}tour/preview.png"),
+            picture: &format!("{address}{PICTURE_OF_TOUR}"),
             route: &route,
         };
         preview.write(&folder.join(format!("{tag}.html")))?;
@@ -99,6 +115,39 @@ mod tests {
         assert!(page.contains("&lt;b>&quot;Who&quot;") && !page.contains("<b>"), "{page}");
         assert!(page.contains("https://example.org/raft/attacks/preview.png"), "{page}");
         assert!(page.contains("#attack=07-a"), "{page}");
+    }
+
+    #[test]
+    fn the_title_of_an_attack_names_the_attacks_once() {
+        let folder = tempfile::tempdir().expect("a new folder");
+        for (name, title) in [("01-make-it-lie", "Make it lie"), ("02-two-votes", "Make it lie: Are two votes enough?")]
+        {
+            let level = source(&format!("attacks/{name}.json")).expect("an attack");
+            fs::write(folder.path().join(format!("{name}.json")), level).expect("a new file");
+
+            write_for_attacks(folder.path(), ADDRESS).expect("written");
+
+            let page = fs::read_to_string(folder.path().join(format!("{name}.html"))).expect("a page");
+            assert!(page.contains(&format!("\"og:title\" content=\"{title}\"")), "{page}");
+        }
+    }
+
+    #[test]
+    fn the_main_page_has_the_tags_of_a_preview_before_its_scripts_and_styles() {
+        let folder = tempfile::tempdir().expect("a new folder");
+        let path = folder.path().join("index.html");
+        fs::write(&path, source("index.html").expect("the main page")).expect("a new file");
+
+        complete_main_page(folder.path(), ADDRESS).expect("written");
+
+        let page = fs::read_to_string(path).expect("a page");
+        let (start, _) = page.split_once("<script>").expect("a script");
+        let template = source(TEMPLATE).expect("the template");
+        let tags = template.lines().filter(|line| line.contains("\"og:") || line.contains("\"twitter:"));
+        for (tag, _) in tags.filter_map(|line| line.trim().split_once("content=")) {
+            assert!(start.contains(tag), "{tag}");
+        }
+        assert!(start.contains(r#""og:image" content="https://example.org/raft/tour/preview.png""#), "{start}");
     }
 
     #[test]
