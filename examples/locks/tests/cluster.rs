@@ -83,7 +83,7 @@ impl Cluster {
         self.servers.values().map(|server| server.service).collect()
     }
 
-    fn folder(&self, id: u64) -> PathBuf {
+    pub(crate) fn folder(&self, id: u64) -> PathBuf {
         self.dir.join(format!("S{id}"))
     }
 

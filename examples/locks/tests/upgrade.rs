@@ -13,13 +13,17 @@ use crate::clients::Clients;
 use crate::cluster::Cluster;
 use crate::{Judge, PROGRAM, restored};
 
+/// The first bytes of a command in the named encoding.
+const NAMED_COMMAND: &[u8] = b"\xff\xff\xffCBOR\0\xfe";
+
 /// Moves three servers from an earlier release to this checkout, with two downgrades on the way. The linearizability check of
-/// all answers finds each command that was lost or applied twice.
+/// all answers finds each command that was lost or applied twice. The releases may hash the same state in different ways, so the test
+/// also asserts that no server ever reports a difference.
 ///
 /// Build the program of the earlier release outside the repository, and name it in `RAFTARIUM_EARLIER_LOCKS`:
 ///
 /// ```text
-/// mkdir ../earlier && git archive 70059bb6 | tar -x -C ../earlier
+/// mkdir ../earlier && git archive 496930bf | tar -x -C ../earlier
 /// (cd ../earlier && cargo build --locked -p raftarium-locks)
 /// RAFTARIUM_EARLIER_LOCKS=$PWD/../earlier/target/debug/locks cargo test -p raftarium-locks by_hand_ -- --ignored --nocapture
 /// ```
@@ -38,6 +42,7 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
     println!("all servers are old");
     clients.work(1, 200);
     restored(&operator.cluster, 1, new);
+    let needs_conversion = !operator.has_named_commands(1);
 
     operator.under_load(2, |operator| {
         println!("S1 is new");
@@ -56,7 +61,7 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
         operator.kill_and_start(2, new);
         operator.stop_and_start(3, new);
         operator.exchange_snapshots(3, 1);
-        assert!(operator.is_upgrading(3), "the cluster keeps its encoding while S1 is old");
+        assert_eq!(operator.is_upgrading(3), needs_conversion, "the cluster keeps its encoding while S1 is old");
     });
 
     println!("the old program restores a backup of the mixed cluster");
@@ -122,6 +127,12 @@ impl Operator<'_> {
         self.catch_up(id);
     }
 
+    /// Whether the log of a server has a command in the named encoding, which releases before 0.1.4 lack.
+    fn has_named_commands(&self, id: u64) -> bool {
+        let log = std::fs::read(self.cluster.folder(id).join("log")).expect("a log");
+        log.windows(NAMED_COMMAND.len()).any(|bytes| bytes == NAMED_COMMAND)
+    }
+
     /// Whether a server still has data in an earlier encoding.
     fn is_upgrading(&self, id: u64) -> bool {
         let status = until_ok(&format!("S{id} answers"), || self.cluster.status(id));
@@ -137,8 +148,16 @@ impl Operator<'_> {
         self.transfer_snapshot(one, other);
         self.transfer_snapshot(other, one);
 
-        if let Err(error) = self.try_compare(one) {
-            println!("{}", error.trim_end());
+        // `compare` also makes the servers send each other the hashes of their regular comparison.
+        for id in [one, other] {
+            if let Err(error) = self.try_compare(id) {
+                println!("{}", error.trim_end());
+            }
+        }
+        for id in self.cluster.ids() {
+            let status = until_ok(&format!("S{id} answers"), || self.cluster.status(id));
+            assert!(status.problems.iter().all(|problem| problem.kind != "differs"), "{status}");
+            assert_eq!(status.halted, None, "S{id} has halted");
         }
     }
 
