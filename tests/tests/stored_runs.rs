@@ -57,6 +57,11 @@ fn links_of_2d3de3e0_keep_their_leaders_entries_and_answers() {
     assert_outcomes_stay("2d3de3e0");
 }
 
+#[test]
+fn links_of_496930bf_keep_their_leaders_entries_and_answers() {
+    assert_outcomes_stay("496930bf");
+}
+
 fn opened(name: &str) -> (Stored, Comparison) {
     let text = text(name);
     let stored = if name.ends_with(".json") { Stored::from_json(&text) } else { Stored::from_link(text.trim()) };

@@ -69,6 +69,15 @@ mod release_2d3de3e0 {
     mod sim;
 }
 
+/// The items that 0.1.5 has added.
+#[cfg(feature = "all")]
+#[path = "496930bf"]
+#[rustfmt::skip]
+mod release_496930bf {
+    mod core;
+    mod sim;
+}
+
 /// Names the type of a value.
 const fn typed<T>(it: T) -> T {
     it
