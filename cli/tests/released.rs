@@ -10,11 +10,12 @@ use serde_json::Value;
 use crate::program::{here, raftarium, raftarium_with, sample};
 
 /// The folders of the samples, from the oldest release on. A call can use the inputs of all of them.
-const SAMPLES: [&str; 4] = [
+const SAMPLES: [&str; 5] = [
     "tests/released/d300d15e/raftarium",
     "tests/released/202da6da/raftarium",
     "tests/released/70059bb6/raftarium",
     "tests/released/2d3de3e0/raftarium",
+    "tests/released/496930bf/raftarium",
 ];
 
 /// The fields that name a kind of result, or repeat an option. Other fields keep only their type, because a later
@@ -31,9 +32,10 @@ const CORRECTED: [&str; 3] = [
     "The whiteboard can't tell which entries can be lost. Line 3 was not understood, and can change the answer.",
 ];
 
-/// Returns the text that all releases have in the file `name`.
+/// Returns the text that all releases have in the file `name`. A release that added no flag has no `flags.txt`.
 fn of_all_releases(name: &str) -> String {
-    SAMPLES.map(|folder| sample(&format!("{folder}/{name}"))).concat()
+    let paths = SAMPLES.map(|folder| format!("{folder}/{name}"));
+    paths.iter().filter(|path| here().join("..").join(path).exists()).map(|path| sample(path)).collect()
 }
 
 #[test]

@@ -38,6 +38,15 @@ test("a stored link to a whiteboard opens whole", async (t) => {
   assert.deepEqual(problems, []);
 });
 
+test("a link to a whiteboard of version 3 keeps its changed rule and its steps", async (t) => {
+  const { page } = await meet(visit, t, text("496930bf/whiteboard-3-link.txt"));
+  const board = new Whiteboard(page);
+  await board.answered();
+
+  assert.equal(await board.logs.inputValue(), "3 servers\nwithout saving the vote");
+  assert.equal(await board.steps.inputValue(), "S1 wins term 1 with S2\nS2 restarts\nS3 wins term 1 with S2");
+});
+
 test("an own exercise travels whole in its link, also to the presenter view", async (t) => {
   const { page, person, problems } = await meet(visit, t, text("exercise-link.txt"));
   await person.lesson.getByText("Kann der Client noch schreiben?").waitFor();

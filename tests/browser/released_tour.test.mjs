@@ -4,17 +4,22 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
 
+import { plain } from "./fit_walk.mjs";
 import { startVisit } from "./harness.mjs";
+import { go } from "./person.mjs";
 import { openWith, sample, text } from "./released_samples.mjs";
 
-/** Each screen of 0.1.4 in reading order, with its `link` and the `saved` progress of a reader who stops there. */
-const screens = sample("2d3de3e0/tour.json");
+/**
+ * `screens` has each screen of a release in reading order, with its `link` and the `saved` progress of a reader who stops there.
+ * A saved place is a number, so a new or removed screen shifts all later places. Each of the `stops` costs a load of the page.
+ */
+const TOURS = {
+  "0.1.4": { screens: sample("2d3de3e0/tour.json"), stops: ["timeout", "holders", "step-down"] },
+  "0.1.5": { screens: sample("496930bf/tour.json"), stops: ["copies", "your-leader", "refusal", "your-faults"] },
+};
 
 /** A screen that was removed or renamed has the screen that its readers get instead. */
 const { replaced } = JSON.parse(await readFile(new URL("../../static/tour/tour.json", import.meta.url), "utf8"));
-
-/** A saved place is a number, so a new or removed screen shifts all later places. Each check costs a load of the page. */
-const SAVED_PLACES = ["timeout", "holders", "step-down"];
 
 const visit = await startVisit({ reducedMotion: "reduce" });
 after(() => visit.close());
@@ -23,9 +28,10 @@ const shows = (page, screen) => page.locator(`#app [data-screen="${replaced[scre
 
 test("each link to the tour opens its screen, in its language and its view", async (t) => {
   const { page, problems } = await openWith(visit, t, {}, "#tour");
-  for (const { screen, link } of screens) {
-    await page.evaluate((to) => (location.hash = to), link);
-    await shows(page, screen);
+  for (const { screen, link } of Object.values(TOURS).flatMap(({ screens }) => screens)) {
+    await go(page, link);
+    // Since 0.1.5, the address of the last screen opens the beginning.
+    await shows(page, link === "#tour" ? "welcome" : screen);
   }
 
   await page.goto(`${visit.url}?view=embed#tour&screen=election&lang=zh-Hans`);
@@ -34,14 +40,31 @@ test("each link to the tour opens its screen, in its language and its view", asy
   assert.deepEqual(problems, []);
 });
 
-for (const name of SAVED_PLACES) {
-  test(`a reader who stopped at the screen ${name} continues there`, async (t) => {
-    const { saved } = screens.find(({ screen }) => screen === name);
-    const { page, problems } = await openWith(visit, t, { "raftarium-course": saved }, "");
-    await shows(page, name);
-    assert.deepEqual(problems, []);
-  });
+for (const [release, { screens, stops }] of Object.entries(TOURS)) {
+  for (const name of stops) {
+    test(`a reader who stopped at the screen ${name} of ${release} continues there`, async (t) => {
+      const { saved } = screens.find(({ screen }) => screen === name);
+      const { page, problems } = await openWith(visit, t, { "raftarium-course": saved }, "");
+      await shows(page, name);
+      assert.deepEqual(problems, []);
+    });
+  }
 }
+
+test("a translation of 0.1.5 shows its texts on the screens that still exist", async (t) => {
+  const translation = sample("496930bf/tour-language.json");
+  await visit.context.route("**/tour/zh-Hans.json", (route) => route.fulfill({ json: translation }));
+  t.after(() => visit.context.unrouteAll());
+  const { page, problems } = await openWith(visit, t, {}, "#tour&lang=zh-Hans");
+
+  const kept = TOURS["0.1.5"].screens.filter(({ screen }) => !replaced[screen]);
+  for (const { screen } of [kept[0], kept[Math.floor(kept.length / 2)], kept.at(-1)]) {
+    await go(page, `#tour&screen=${screen}&lang=zh-Hans`);
+    await shows(page, screen);
+    await page.locator("#app").getByText(plain(translation.texts[screen])).first().waitFor();
+  }
+  assert.deepEqual(problems, []);
+});
 
 test("a lecture keeps the tour and a question without logs, and its result counts skipped questions", async (t) => {
   const { page, person, problems } = await openWith(visit, t, {}, `${text("0.1.4/lecture-link.txt")}&part=8`);

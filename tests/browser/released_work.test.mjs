@@ -91,17 +91,24 @@ test("a stored lecture opens from its file, its link and the storage, and its re
   assert.deepEqual(problems, []);
 });
 
-test("a lecture of version 2 opens, and is saved again with the same whiteboards", async (t) => {
-  const name = "2d3de3e0/lecture-2.json";
-  const { page, person, problems } = await openWith(visit, t, {}, "#teach");
-  await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(text(name)) });
-  await page.getByText("7 minutes 2 parts").waitFor();
+/** Presses a button, and returns the value of the JSON file that it saves. */
+async function download(person, button) {
+  const [file] = await Promise.all([person.page.waitForEvent("download"), person.button(button).click()]);
+  return JSON.parse(await readFile(await file.path(), "utf8"));
+}
 
-  await person.button("File").click();
-  const [file] = await Promise.all([page.waitForEvent("download"), person.button("Save as a file").click()]);
-  assert.deepEqual(JSON.parse(await readFile(await file.path(), "utf8")).parts, sample(name).parts);
-  assert.deepEqual(problems, []);
-});
+for (const name of ["2d3de3e0/lecture-2.json", "496930bf/lecture-3.json"]) {
+  test(`${name} opens, and is saved again with the same whiteboards`, async (t) => {
+    const { title, parts } = sample(name);
+    const { page, person, problems } = await openWith(visit, t, {}, "#teach");
+    await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(text(name)) });
+    await eventually("the lecture is open", async () => (await person.field("Title of the lecture").inputValue()) === title);
+
+    await person.button("File").click();
+    assert.deepEqual((await download(person, "Save as a file")).parts, parts);
+    assert.deepEqual(problems, []);
+  });
+}
 
 test("a practice link of version 1 opens with stored results, and the keyboard gives a right answer", async (t) => {
   const { link, storage } = sample("54d279a6/practice.json");
@@ -153,13 +160,14 @@ async function openWithFile(t, name) {
   return opened;
 }
 
-// The browser of the last two samples loaded the first sample, and then finished more of the course.
-const FINISHED = [/^Raft in ten minutes.* done/, /^Attack 1: .* done$/, /^Lesson 1: .* done$/, /^Continue with lesson 3/];
+// The later samples continue the work of the first sample, and have finished more of the course.
+const FINISHED = [/^Raft in ten minutes.* done/, /^Attack 1: .* done$/, /^Lesson 1: .* done$/];
 
 for (const { name, stations } of [
   { name: "0.1.4/raftarium-work.json", stations: [] },
-  { name: "2d3de3e0/raftarium-work.json", stations: FINISHED },
-  { name: "2d3de3e0/page.json", stations: FINISHED },
+  { name: "2d3de3e0/raftarium-work.json", stations: [...FINISHED, /^Continue with lesson 3/] },
+  { name: "2d3de3e0/page.json", stations: [...FINISHED, /^Continue with lesson 3/] },
+  { name: "496930bf/page.json", stations: [...FINISHED, /^Continue with lesson 5/] },
 ]) {
   test(`the progress, the practice, the lectures and the code in ${name} are there`, async (t) => {
     const isFile = "format" in sample(name);
@@ -179,6 +187,21 @@ for (const { name, stations } of [
     assert.deepEqual(problems, []);
   });
 }
+
+test("the answer in the offered lecture of 0.1.5 is there, and the histories reach the next file", async (t) => {
+  const stored = sample("496930bf/page.json");
+  const { page, person, problems } = await openWith(visit, t, stored, "#lecture=raft-in-45-minutes&part=end");
+  await page.getByText("S1 asks S2 for its vote in a new term. What does S2 do?").waitFor();
+  await page.getByText(/\b1 of \d+ right/).waitFor();
+
+  await page.goto(`${visit.url}#learn`);
+  await person.button("Save or load all work…").click();
+  const { history } = await download(person, "Save to a file");
+  for (const [key, fingerprints] of Object.entries(JSON.parse(stored["raftarium-history"]))) {
+    assert.deepEqual(history[key].slice(0, fingerprints.length), fingerprints, key);
+  }
+  assert.deepEqual(problems, []);
+});
 
 test("the lab keeps the speed and the tab that a visitor of 0.1.4 has chosen", async (t) => {
   const { page, problems } = await openWith(visit, t, sample("2d3de3e0/page.json"), "#seed=7&servers=3&at=900");

@@ -42,6 +42,7 @@ for (const [file, links] of /** @type {const} */ ([
   ["d300d15e/run-in-javascript.json", "d300d15e/links.json"],
   ["202da6da/run-in-javascript.json", "202da6da/links.json"],
   ["2d3de3e0/run-in-javascript.json", "2d3de3e0/links.json"],
+  ["496930bf/run-in-javascript.json", "496930bf/links.json"],
 ])) {
   test(`${file} opens from JSON and from its link`, () => {
     const run = JSON.parse(text(file));
@@ -57,7 +58,14 @@ for (const [file, links] of /** @type {const} */ ([
 
 test("released scenarios play", () => {
   // The package leaves out the questions of lessons.
-  for (const file of ["scenario.json", "d300d15e/scenario.json", "202da6da/scenario.json", "70059bb6/scenario.json", "2d3de3e0/scenario.json"]) {
+  for (const file of [
+    "scenario.json",
+    "d300d15e/scenario.json",
+    "202da6da/scenario.json",
+    "70059bb6/scenario.json",
+    "2d3de3e0/scenario.json",
+    "496930bf/scenario.json",
+  ]) {
     const sim = Simulation.fromScenario(text(file));
     assert.equal(sim.outcome?.failure, null, file);
     sim.free();
@@ -219,6 +227,7 @@ for (const { release, folder, entries, bases } of [
   { release: "0.1.2", folder: "202da6da/types", entries: [...ENTRIES, "check", "testing"] },
   { release: "0.1.3", folder: "70059bb6/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types"] },
   { release: "0.1.4", folder: "2d3de3e0/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types", "70059bb6/types"] },
+  { release: "0.1.5", folder: "496930bf/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types", "70059bb6/types", "2d3de3e0/types"] },
 ]) {
   test(`programs that use the types of ${release} still compile`, () => {
     assert.deepEqual(breaks(folder, entries, ["program.ts", "required.cts"], bases), []);
@@ -226,7 +235,8 @@ for (const { release, folder, entries, bases } of [
 }
 
 test("the steps that begin a beat of the element are still the same", () => {
-  for (const [file, numbers] of Object.entries(JSON.parse(text("d300d15e/beats.json")))) {
+  const beats = { ...JSON.parse(text("d300d15e/beats.json")), ...JSON.parse(text("496930bf/beats.json")) };
+  for (const [file, numbers] of Object.entries(beats)) {
     /** @type {{ steps: { say?: string }[] }} */
     const { steps } = JSON.parse(readFileSync(path.join(repository, "static/scenarios", file), "utf8"));
     assert.deepEqual(steps.flatMap(({ say }, place) => (say ? [place + 1] : [])), numbers, file);

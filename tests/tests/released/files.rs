@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 
 use raftarium_sim::gallery::Lesson;
-use raftarium_sim::levels::{Grid, Level, Search};
+use raftarium_sim::levels::{Grid, Level, Moves, Search};
 use raftarium_sim::scenario::Scenario;
 use raftarium_sim::whiteboard::{self, ServerAnswer, Whiteboard};
 use raftarium_sim::{Record, Shared, share};
@@ -49,6 +49,7 @@ fn released_files_open_whole_and_play() {
         ("70059bb6/lesson.json", scenario),
         ("2d3de3e0/scenario.json", scenario),
         ("2d3de3e0/lesson.json", scenario),
+        ("496930bf/scenario.json", scenario),
     ] {
         // A scenario keeps the text of `tell` as that of `say`.
         let mut then: Value = from_str(&text(name).replace("\"tell\":", "\"say\":")).expect(name);
@@ -62,8 +63,9 @@ fn released_files_open_whole_and_play() {
 
 #[test]
 fn released_links_open_the_same_runs() {
-    let links = ["links.json", "d300d15e/links.json", "202da6da/links.json", "2d3de3e0/links.json"]
-        .map(|name| from_str::<Vec<Link>>(&text(name)).expect(name));
+    let links =
+        ["links.json", "d300d15e/links.json", "202da6da/links.json", "2d3de3e0/links.json", "496930bf/links.json"]
+            .map(|name| from_str::<Vec<Link>>(&text(name)).expect(name));
     for Link { link, opens } in links.into_iter().flatten() {
         let shared = Shared::from_link(&link).unwrap_or_else(|error| panic!("{link}: {error}"));
         assert_whole(&link, &opens, &from_str(&shared.to_json()).expect("just written"));
@@ -116,12 +118,28 @@ fn attacks_of_the_second_edition_play_the_same_runs_and_win() {
     for file in fs::read_dir(sample("2d3de3e0/attacks")).expect("the samples") {
         let name = file.expect("readable").file_name().display().to_string();
         let released = Level::read(&text(&format!("2d3de3e0/attacks/{name}"))).expect(&name);
-        let linked = Level::read(&text(&format!("../../static/attacks/{name}"))).expect(&name);
-
-        let moves = &released.solution;
-        assert_eq!(linked.attacked(moves).expect(&name), released.attacked(moves).expect(&name), "{name}");
-        assert!(Search::new(&linked, Grid::default()).expect(&name).damage(moves).is_some(), "{name}");
+        assert_wins_as_released(&name, &released.solution);
     }
+}
+
+/// The moves in these links have the times of real clicks. The levels of 0.1.5 play the same runs as the samples of 0.1.4.
+#[test]
+fn released_links_of_won_attacks_play_the_same_runs_and_win() {
+    for attack in from_str::<Vec<Value>>(&text("496930bf/attack-links.json")).expect("JSON") {
+        let link = attack["link"].as_str().expect("a link");
+        let value = |name| link.split(['#', '&']).find_map(|part| part.strip_prefix(name)).expect(link);
+        let moves = value("moves=").parse().expect(link);
+        assert_wins_as_released(&format!("{}.json", value("attack=")), &moves);
+    }
+}
+
+/// Asserts that the moves give the same run in today's level as in the level of the second edition, and that they win.
+fn assert_wins_as_released(file: &str, moves: &Moves) {
+    let released = Level::read(&text(&format!("2d3de3e0/attacks/{file}"))).expect(file);
+    let linked = Level::read(&text(&format!("../../static/attacks/{file}"))).expect(file);
+
+    assert_eq!(linked.attacked(moves).expect(file), released.attacked(moves).expect(file), "{file}: {moves}");
+    assert!(Search::new(&linked, Grid::default()).expect(file).damage(moves).is_some(), "{file}: {moves}");
 }
 
 #[test]
@@ -143,7 +161,9 @@ fn released_results_join() {
 /// Links to the page name these files.
 #[test]
 fn all_released_lessons_still_have_their_names() {
-    for line in ["names.txt", "d300d15e/names.txt", "70059bb6/names.txt"].map(text).concat().lines() {
+    for line in
+        ["names.txt", "d300d15e/names.txt", "70059bb6/names.txt", "496930bf/names.txt"].map(text).concat().lines()
+    {
         let (kind, name) = line.split_once('=').expect("a kind and a name");
         let path = sample("../..").join(format!("static/{kind}s/{name}.json"));
         assert!(path.is_file(), "the page no longer opens #{line}");

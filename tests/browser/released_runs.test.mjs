@@ -1,0 +1,116 @@
+// The released addresses of the lab, the lessons and the attacks, and the saved tasks, show the cluster that the release showed.
+// The tests compare only roles, terms and logs, so that the page is free to change its words and its layout.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
+
+import { sharedVisit } from "./harness.mjs";
+import { eventually, go, hash, meet } from "./person.mjs";
+import { painted } from "./picture.mjs";
+import { openWith, sample } from "./released_samples.mjs";
+
+const visit = await sharedVisit({ reducedMotion: "reduce" });
+
+/**
+ * Returns the displayed cluster as the samples have it. `S1 leader 2` has the term, and the log `S1 1.1 2.2` has the index and the
+ * term of each entry.
+ */
+async function clusterOf(person) {
+  const servers = (await person.servers()).map(({ id, role, term }) => `${id} ${role} ${term}`);
+
+  const logs = new Map();
+  const cells = await person.page.getByLabel(/^S\d+ index \d/).evaluateAll((all) => all.map((cell) => cell.ariaLabel));
+  for (const cell of cells) {
+    const [, server, index, term] = /^(S\d+) index (\d+),.*?\bterm (\d+)/.exec(cell);
+    logs.set(server, `${logs.get(server) ?? server} ${index}.${term}`);
+  }
+  return { servers: servers.join(", "), logs: [...logs.values()].join(", ") };
+}
+
+/** Waits until the page shows the servers and the logs of a sample, without an error. */
+async function shows(person, { servers, logs }, address) {
+  const expected = { servers, logs };
+  await eventually(`${address} shows ${JSON.stringify(expected)}`, async () => isDeepStrictEqual(await clusterOf(person), expected));
+  assert.equal((await person.alert.allInnerTexts()).join(""), "", address);
+}
+
+test("the address of a first visit plays the same run, and the addresses after its clicks open their moments", async (t) => {
+  const [first, ...later] = sample("496930bf/lab-links.json");
+  const { page, person } = await meet(visit, t, first.link);
+  await person.reach(first.at);
+  await shows(person, first, first.link);
+
+  for (const moment of later) {
+    await go(page, moment.link);
+    await shows(person, moment, moment.link);
+    assert.equal(await person.now(), moment.at);
+  }
+});
+
+test("a link to a step of each lesson opens that step", async (t) => {
+  const { page, person } = await meet(visit, t, "#learn");
+  for (const step of sample("496930bf/course.json")) {
+    await go(page, step.link);
+    await shows(person, step, step.link);
+  }
+});
+
+test("a student who stopped in a lesson continues at the same step", async (t) => {
+  // Each place costs a load of the page.
+  const step = sample("496930bf/course.json").find(({ link }) => link.startsWith("#lesson=06"));
+  const { person, problems } = await openWith(visit, t, { "raftarium-course": step.saved }, "");
+  await shows(person, step, step.saved);
+  assert.deepEqual(problems, []);
+});
+
+test("a tab keeps the run and the progress of the task of each lesson", async (t) => {
+  const { entries, storage } = sample("496930bf/tasks.json");
+  const { page, person } = await meet(visit, t, "#learn");
+  await page.evaluate((tab) => {
+    Object.assign(sessionStorage, tab.storage);
+    for (const { state, address } of tab.entries) history.pushState(state, "", address);
+    // The page must not write its own address in the meantime.
+    history.replaceState = history.pushState = () => {};
+  }, { entries, storage });
+  await page.reload();
+
+  for (const task of entries.toReversed()) {
+    await shows(person, task, `the task of lesson ${task.lesson}`);
+    const progress = new RegExp(`\\b${task.done}\\D{1,4}${task.steps}\\b`);
+    assert.match(await page.getByRole("region", { name: "Task" }).ariaSnapshot(), progress, `lesson ${task.lesson}`);
+    await page.evaluate(() => history.back());
+  }
+});
+
+/**
+ * Opens the address of an attack, and goes on until its servers are as they were at the damage. An attack shows only a part of each
+ * log, so `tests/tests/released/files.rs` compares the whole run.
+ */
+async function playsAttack(person, { link, servers }, address) {
+  const { page } = person;
+  await page.goto(visit.url + address);
+
+  // A key must not reach the previous attack.
+  const { title } = sample(`../../static/attacks/${new URLSearchParams(link.slice(1)).get("attack")}.json`);
+  await page.getByText(title).first().waitFor();
+
+  await eventually(`${address} reaches ${servers}`, async () => {
+    if ((await clusterOf(person)).servers === servers) return true;
+    await page.keyboard.press("PageDown");
+    await painted(page);
+    return false;
+  });
+  assert.equal(await hash(page), link);
+  assert.equal((await person.alert.allInnerTexts()).join(""), "", address);
+}
+
+test("the link of each won attack plays its moves, also in the form that the page copies", async (t) => {
+  const attacks = sample("496930bf/attack-links.json");
+  const { person } = await meet(visit, t, "#learn");
+  for (const attack of attacks) await playsAttack(person, attack, attack.link);
+
+  // A copied link names a page that forwards to the address, which costs a load.
+  for (const { copied } of attacks) assert.ok((await fetch(visit.url + copied)).ok, copied);
+  await playsAttack(person, attacks[0], attacks[0].copied);
+});
