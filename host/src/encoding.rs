@@ -116,8 +116,8 @@ impl Source {
     pub(crate) const fn advice(self) -> &'static str {
         match self {
             Self::Admitted | Self::SameVersion | Self::Uncompared => {
-                "A change of a type needs a new `VERSION`, so go back to the earlier program if you have changed one. Otherwise, \
-                 look for a type that depends on the machine, such as a local time, and give all servers the same time zone"
+                "If the value comes from a program with other types, use that program, because each change of a type needs a new \
+                 `VERSION`. If the program is the same, a type depends on the machine. A local time needs the same `TZ` everywhere"
             }
             Self::OtherVersion => {
                 "The data of another version is matched by name, so read each struct by its fields, and keep a stored name with \

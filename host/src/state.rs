@@ -21,9 +21,6 @@ use crate::machine::StateMachine;
 /// A new history begins at least this far after the last index that it knows.
 const GAP: u64 = 1 << 32;
 
-/// The first remedy for an unreadable entry. An entry doesn't tell which version has sent it.
-const FROM_NEWER_VERSION: &str = "If a newer version has sent this command, start that version here";
-
 /// All that a snapshot contains.
 pub(crate) struct State<M: StateMachine> {
     sessions: KeptAnswers<M>,
@@ -130,7 +127,7 @@ impl<M: StateMachine> State<M> {
                     let answer = unanswered.answer(Readable(self.machine.apply(command, at)));
                     Applied::Answered(Box::new(answer.0.clone()))
                 }
-                Err(why) => return Step::Unreadable(format!("{why}. {FROM_NEWER_VERSION}. {}", source.advice())),
+                Err(why) => return Step::Unreadable(format!("{why}. {}", source.advice())),
             },
             Ok(Verdict::Duplicate(answer)) => Applied::Answered(Box::new(answer.0.clone())),
             Ok(Verdict::Opened(session)) => Applied::Opened(session),
@@ -174,7 +171,7 @@ impl<M: StateMachine> State<M> {
             }
             Ok(Control::NewHistory) => self.era.is_over = true,
             Ok(Control::Nothing | Control::Skip(_) | Control::Version(_) | Control::Switch(_)) => {}
-            Err(why) => return Step::Unreadable(format!("{why}. {FROM_NEWER_VERSION}")),
+            Err(why) => return Step::Unreadable(format!("{why}. Start a program with a later release of Raftarium")),
         }
         Step::Applied(Ok(Applied::Done))
     }

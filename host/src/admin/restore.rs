@@ -30,10 +30,8 @@ impl Restored {
     /// Fails unless this program can start from the backup.
     pub(super) fn from_backup(service: Service, bytes: &[u8]) -> Result<Self, String> {
         let Backup { base, state, tail } = backup::read(bytes)?;
-        let decode = |state| {
-            (service.decode_state)(state)
-                .map_err(|why| format!("this program can't read it, perhaps because it is from another service: {why}"))
-        };
+        let decode =
+            |state| (service.decode_state)(state).map_err(|why| format!("this program can't read its state: {why}"));
 
         let Some(tail) = tail else {
             decode(state)?;

@@ -25,7 +25,7 @@ type Sums = BTreeMap<u64, u64>;
 pub(super) enum Loss {
     /// Any stored value that doesn't come back.
     OfValue,
-    /// Only a value whose path the type doesn't write at all, as after the renaming of a field.
+    /// Only a field that the type doesn't write at all, as after its renaming.
     OfField,
 }
 
@@ -43,11 +43,15 @@ pub(super) fn compare(
     }
 
     let (mut before, mut after) = (Sums::new(), Sums::new());
-    walk_tokens(stored, None, |leaf| leaf.add_to(&mut before))?;
+    let mut flat_names = BTreeSet::new();
+    walk_tokens(stored, None, |leaf| {
+        leaf.add_to(&mut before);
+        flat_names.extend(leaf.is_flat_name.then_some(leaf.path));
+    })?;
     walk_value(value, |leaf| leaf.add_to(&mut after))?;
     before.retain(|path, sum| *sum != after.get(path).copied().unwrap_or(0));
     if loss == Loss::OfField {
-        before.retain(|path, _| !after.contains_key(path));
+        before.retain(|path, _| !after.contains_key(path) || flat_names.contains(path));
     }
     if before.is_empty() {
         return Ok(());
@@ -55,7 +59,8 @@ pub(super) fn compare(
 
     let reading = Reading { undeclared, written: &after };
     match first_loss(stored, reading, value, &before)? {
-        Some(place) => Err(describe_loss(&place, value)),
+        Some(leaf) if leaf.is_flat_name => Err(format!("{} loses its value", Place::of(stored, leaf.token).subject())),
+        Some(leaf) => Err(describe_loss(&Place::of(stored, leaf.token), value)),
         None => Ok(()),
     }
 }
@@ -79,7 +84,7 @@ fn first_loss(
     reading: Reading<'_>,
     value: &dyn Writable,
     differing: &Sums,
-) -> Result<Option<Place>, String> {
+) -> Result<Option<Leaf>, String> {
     let needed = |leaf: Leaf| if differing.contains_key(&leaf.path) && !leaf.is_exempt { leaf.value } else { None };
 
     // The number of stored copies of each value on each path, less those that are written again.
@@ -95,13 +100,15 @@ fn first_loss(
         }
     })?;
 
-    let mut first = None;
+    // All values of a flattened struct share one path, so only a lost name tells which of its fields is lost.
+    let mut first: Option<Leaf> = None;
     walk_tokens(stored, Some(reading), |leaf| {
-        if first.is_none() && needed(leaf).is_some_and(|value| missing[&(leaf.path, value)] > 0) {
-            first = Some(leaf.token);
+        let tells_more = first.is_none_or(|first| leaf.is_flat_name && !first.is_flat_name);
+        if tells_more && needed(leaf).is_some_and(|value| missing[&(leaf.path, value)] > 0) {
+            first = Some(leaf);
         }
     })?;
-    Ok(first.map(|token| Place::of(stored, token)))
+    Ok(first)
 }
 
 /// Accepts only these bytes.
@@ -137,6 +144,8 @@ struct Leaf {
     value: Option<u64>,
     /// Whether the value need not come back on its path.
     is_exempt: bool,
+    /// Whether the token names a field of a flattened struct. `serde` writes such a struct as a map, so its names are values.
+    is_flat_name: bool,
 }
 
 impl Leaf {
@@ -168,6 +177,7 @@ struct Walk<'a, F> {
 struct Container {
     path: u64,
     has_keys: bool,
+    is_flat: bool,
     /// The path of the value that follows, after a key.
     value_path: Option<u64>,
     /// The exemption of the whole container, and the exemption of its current field or element.
@@ -252,13 +262,15 @@ impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
             }
             _ => (value_hash(token, bytes), exemption.is_trusted),
         };
-        (self.visit)(Leaf { token: self.count, path, value, is_exempt: exemption.is_default || is_trusted });
+        let is_exempt = exemption.is_default || is_trusted;
+        let is_flat_name = self.current.is_flat && self.current.expects_key();
+        (self.visit)(Leaf { token: self.count, path, value, is_exempt, is_flat_name });
 
         match token {
             Token::Some => {}
             Token::List | Token::Map | Token::Struct | Token::Flat => {
-                let has_keys = token != Token::List;
-                let inner = Container { path, has_keys, value_path: None, whole: exemption, part: exemption };
+                let (has_keys, is_flat) = (token != Token::List, token == Token::Flat);
+                let inner = Container { path, has_keys, is_flat, value_path: None, whole: exemption, part: exemption };
                 self.outer.push(std::mem::replace(&mut self.current, inner));
             }
             _ => self.current.advance(),

@@ -122,8 +122,9 @@ impl fmt::Display for Halt {
         match self {
             Self::Differs(entry) => write!(
                 f,
-                "its data differs from that of the majority after entry {entry}. Copy its folder, and run `rebuild FOLDER`. If this \
-                 happens again, look for a part of the service that depends on the machine, such as its clock or its time zone"
+                "its data differs from that of the majority after entry {entry}. Copy its folder. Check that the other servers \
+                 have the same time zone, and no changed program with the same `VERSION`, whose data could be wrong. Then run \
+                 `rebuild FOLDER`"
             ),
             Self::Damaged(damage) => write!(f, "it waits for a snapshot of the leader. {damage}"),
             Self::Unreadable(why) => f.write_str(why),

@@ -37,7 +37,7 @@ pub(crate) enum Frozen<M: StateMachine> {
         detail: Detail,
         folder: PathBuf,
     },
-    Encoded(Encoded),
+    Encoded(Box<Encoded>),
 }
 
 /// A state that nobody has read back yet.
@@ -76,7 +76,7 @@ impl<M: StateMachine> State<M> {
     pub(crate) fn freeze(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<Frozen<M>, String> {
         match self.copy() {
             Some(state) => Ok(Frozen::Copy { state, encoding, detail, folder: folder.into() }),
-            None => self.spool(encoding, detail, folder).map(Frozen::Encoded),
+            None => self.spool(encoding, detail, folder).map(|encoded| Frozen::Encoded(encoded.into())),
         }
     }
 
@@ -94,7 +94,7 @@ impl<M: StateMachine> Frozen<M> {
     pub(crate) fn checked(self) -> Result<Spool, String> {
         let encoded = match self {
             Self::Copy { state, encoding, detail, folder } => state.spool(encoding, detail, &folder)?,
-            Self::Encoded(encoded) => encoded,
+            Self::Encoded(encoded) => *encoded,
         };
 
         encoded
@@ -219,7 +219,7 @@ mod tests {
         assert!(encoded.spool.in_memory().is_none());
 
         let is_read_in_shares = encoded.comes_back_in_shares::<Lean<T>>();
-        let Ok(spool) = Frozen::<Lean<T>>::Encoded(encoded).checked() else { return Verdict::Refused };
+        let Ok(spool) = Frozen::<Lean<T>>::Encoded(encoded.into()).checked() else { return Verdict::Refused };
         State::<Lean<T>>::decode(&join(spool.parts()).expect("a good disk")).expect("it starts");
         if is_read_in_shares { Verdict::ReadInShares } else { Verdict::ReadWhole }
     }
@@ -296,19 +296,42 @@ mod tests {
     #[test]
     fn a_limit_on_memory_hides_no_renamed_field_at_a_start() {
         #[derive(Serialize, Deserialize)]
-        #[serde(tag = "op")]
-        enum Before {
-            Ship { note: Option<String> },
+        struct Before {
+            price: Option<u8>,
+        }
+        #[derive(Serialize, Deserialize)]
+        struct After {
+            cost: Option<u8>,
         }
         #[derive(Serialize, Deserialize)]
         #[serde(tag = "op")]
-        enum After {
-            Ship { remark: Option<String> },
+        enum Tagged<T> {
+            Ship(T),
+        }
+        #[derive(Serialize, Deserialize)]
+        struct Flat<T> {
+            id: u8,
+            #[serde(flatten)]
+            inner: T,
+        }
+        fn refusal<
+            T: Serialize + DeserializeOwned + Send + 'static,
+            R: Serialize + DeserializeOwned + Send + 'static,
+        >(
+            stored: T,
+        ) -> String {
+            let bytes = State::with(Lean(vec![stored])).encode(Encoding::Named).expect("a number");
+            State::<Lean<Vec<R>>>::decode(&bytes).err().expect("the price would be lost")
         }
 
-        let state = State::with(Lean(vec![Before::Ship { note: Some("fragile".into()) }]));
-        let refusal = State::<Lean<Vec<After>>>::decode(&state.encode(Encoding::Named).expect("a text")).err();
-        assert!(refusal.as_ref().is_some_and(|why| why.contains("`[0].note`")), "{refusal:?}");
+        let price = || Before { price: Some(7) };
+        for (why, field) in [
+            (refusal::<_, After>(price()), "`[0].price`"),
+            (refusal::<_, Tagged<After>>(Tagged::Ship(price())), "`[0].price`"),
+            (refusal::<_, Flat<After>>(Flat { id: 7, inner: price() }), "`[0][\"price\"]`"),
+        ] {
+            assert!(why.starts_with(field), "{why}");
+        }
     }
 
     #[test]
