@@ -147,11 +147,17 @@ fn writing(folder: &Folder) -> Result<()> {
     let bytes_of = |name: &str| std::fs::metadata(folder.join("1").join(name)).map(|file| file.len() as f64);
 
     for _ in 0..3 {
-        // A snapshot begins a new log, so the largest size of the file is the size of the replaced log.
-        let (before, mut log) = (snapshot, 0_f64);
-        while snapshot == before {
+        // A snapshot begins a new log, so the file shrinks.
+        let mut log = 0.0;
+        while bytes_of("log")? >= log {
+            log = bytes_of("log")?;
             Vec::from_iter((0..1_000).map(|_| server.apply(0))).into_iter().try_for_each(raftarium::Call::wait)?;
-            log = log.max(bytes_of("log")?);
+        }
+
+        // The client rests until the snapshot is written.
+        let before = snapshot;
+        while snapshot == before {
+            thread::sleep(Duration::from_millis(100));
             snapshot = server.status().wait()?.snapshot;
         }
 
