@@ -193,12 +193,12 @@ test("unexplained warnings are listed as text, the fatal one first", async (t) =
   assert.ok((await warnings.count()) > shown);
 });
 
-test("a step names its loss, and its commands can be copied", async (t) => {
+test("a long remedy can be unfolded, and its commands can be copied", async (t) => {
   const { page } = await explained(t, await logs("emptied-folder-state-new"));
   const steps = part(page, "What to do").getByRole("listitem");
   assert.equal(await steps.count(), 1, "a long plan shows its first step");
   await part(page, "What to do first").getByText(/^\d+ more steps/).click();
-  await steps.getByText("You lose").first().waitFor();
+  await steps.getByText(/^raftarium advise --voters /).first().waitFor();
   const step = steps.filter({ has: page.locator("pre") }).first();
   await step.getByRole("button", { name: /^Copy the commands/ }).click();
   await page.getByRole("status").filter({ hasText: "The commands were copied." }).first().waitFor();

@@ -1,13 +1,13 @@
 //! Turns a fault and the state of the cluster into steps for the operator. It sees no log lines, only a `Situation`.
 //!
-//! `advice` chooses the steps. Faults of the `machine`, the `network` and the `timeouts` need no change of the members.
-//! Bad data does: `recovery` replaces members, and `etcd`, `hashicorp` and `k3s` know the commands, which `shell`
-//! quotes. `plan` collects the steps, puts a `check` and a copy before each loss, and asks `tried` whether we have ever
-//! carried them out. If the input shows too little for a plan, `manual` names the maker's instead.
+//! `advice` chooses the steps. The faults of the `machine`, the `network` and the `timeouts` have their own files, and so
+//! has `damage` to the data. `etcd` and `hashicorp` have the steps for one kind of program, and `shell` quotes the
+//! commands. `plan` collects the steps, `check` asks the running cluster, and `tried` knows whether we have ever carried
+//! a remedy out.
 //!
-//! No remedy for logs rebuilds a cluster, because logs don't reliably show today's members. Without a majority, a remedy
-//! has only harmless steps, and then names `raftarium advise`. That command has a list of members, and gets its plan
-//! from `survivors`.
+//! No remedy for logs adds or removes a member, or rebuilds a cluster, because logs don't reliably show today's members.
+//! `referral` names `raftarium advise` instead, or else the maker's manual. That command gets its plans from
+//! `survivors`.
 //!
 //! The first step makes sense without the others, because a short answer shows only this one. Stopping and starting a
 //! server depends on the installation, so these steps have no command. Their first sentence has a fixed form:
@@ -16,14 +16,13 @@
 mod advice;
 mod check;
 mod cluster;
+mod damage;
 mod etcd;
 mod hashicorp;
-mod k3s;
 mod machine;
-mod manual;
 mod network;
 mod plan;
-mod recovery;
+mod referral;
 mod shell;
 pub(crate) mod survivors;
 #[cfg(test)]
@@ -39,5 +38,14 @@ pub(crate) fn steps(fault: &Fault, situation: &Situation) -> Vec<Step> {
     let cluster = cluster::Cluster::new(fault, situation);
     let mut plan = plan::Plan::new(&cluster);
     advice::advise(&mut plan);
-    plan.finish()
+    let steps = plan.finish();
+
+    let untried = !tried::was_carried_out(&cluster, &steps);
+    steps.into_iter().map(|step| Step { untried, ..step }).collect()
+}
+
+/// Returns the way to a new cluster, for one that has no leader.
+pub(crate) fn last_resort(situation: &Situation) -> Step {
+    let cluster = cluster::Cluster::new(&Fault::Down, situation);
+    referral::last_resort(&cluster, &cluster.lost())
 }

@@ -24,6 +24,7 @@ use crate::explain::model::fact::Fact;
 use crate::explain::model::incident::{Effect, Incident, Settings};
 use crate::explain::model::quote::Quote;
 use crate::explain::model::server::ServerId;
+use crate::explain::model::step::Step;
 use crate::explain::model::system::System;
 use crate::explain::read::{Log, Reading};
 use crate::explain::remedy;
@@ -84,6 +85,9 @@ pub struct Report {
     /// The hosts, containers and folders that the lines came from. They are kept only to hide them.
     #[serde(skip)]
     sources: BTreeSet<String>,
+    /// The way to a new cluster, if the logs end without a leader.
+    #[serde(skip)]
+    last_resort: Option<Step>,
 }
 
 /// A cause.
@@ -210,7 +214,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let sources = logs.iter().flat_map(|log| &log.writers).filter_map(|writer| writer.source.as_deref());
     let sources = sources.flat_map(str::split_whitespace).map(str::to_owned).collect();
     let cluster = Cluster::new(Servers::new(logs), system);
-    let findings::Findings { summary: Summary { state, outcome }, incidents, mut warnings, answer, main } =
+    let findings::Findings { summary: Summary { state, outcome }, incidents, mut warnings, answer, main, leaderless } =
         findings::find(&cluster, &names, &doubts, remedy::steps);
     let gaps = troubles::gaps(&cluster).map(|gap| Outage { from: gap.start.map(|start| start.best), to: gap.to });
     let outage = main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers);
@@ -236,6 +240,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         warnings,
         files,
         sources,
+        last_resort: leaderless.as_ref().map(remedy::last_resort),
     })
 }
 
@@ -311,7 +316,7 @@ fn lanes(cluster @ Cluster { servers, history, .. }: &Cluster) -> Vec<Lane> {
                 record.until > last.to && servers.find(peer) == Some(index)
             });
             let led = history.leaders.iter().rev().find(|led| led.from <= last.to);
-            if let Some(led) = led.filter(|_| !is_missed && !cluster.has_removed(index, Moment::MAX)) {
+            if let Some(led) = led.filter(|_| !is_missed && cluster.members.has(index)) {
                 last.to = last.to.max(led.to);
             }
         }

@@ -158,14 +158,18 @@ fn a_replaced_server_is_no_member_and_a_stopped_one_starts_first() {
     logs.follow(D, 112, 2);
     logs.write(B, 300, "fatal", "discovery failed", r#","error":"walpb: crc mismatch""#);
     logs.miss(B, 301);
-    assert!(logs.report().remedy.contains("Remove b "), "{}", logs.report().full_text());
+    assert!(logs.report().remedy.contains("--voters b,c,d --down b "), "{}", logs.report().full_text());
 
     logs.lose_majority(400, 2);
     logs.miss(D, 402);
     logs.miss(B, 413);
     let report = logs.report();
-    assert!(report.remedy.starts_with("Start d. ") && report.remedy.contains("Remove b "), "{}", report.full_text());
-    assert!(!report.remedy.contains("Add a "), "{}", report.full_text());
+    assert!(
+        report.remedy.starts_with("Start d. ") && report.remedy.contains("--voters b,c,d --down b "),
+        "{}",
+        report.full_text()
+    );
+    assert!(!report.remedy.contains(" a,"), "{}", report.full_text());
 
     let end_of = |name: &str| Some(report.servers.iter().find(|lane| lane.name == name)?.stretches.last()?.to);
     assert!(end_of("a").is_some_and(|end| end.clock().starts_with("09:01:40")), "{}", report.full_text());

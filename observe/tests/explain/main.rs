@@ -8,6 +8,7 @@ mod judge;
 mod lasting;
 mod laws;
 mod levels;
+mod members;
 mod names;
 mod noise;
 mod parts;

@@ -45,7 +45,7 @@ fn a_refused_write_shows_the_alarm_corrupt_but_not_the_damaged_server() {
 
     let report = report(&Vec::from_iter(files.iter().map(refusals)));
     assert_eq!(report.main_incident().map(|main| main.effect), Some(Effect::Split), "{}", report.text());
-    assert!(report.remedy.contains("ODD_SERVER"), "{}", report.remedy);
+    assert!(report.remedy.contains("whose hash differs"), "{}", report.remedy);
 }
 
 #[test]

@@ -28,25 +28,10 @@ fn reports(case: &Case) -> impl Iterator<Item = Report> {
 }
 
 #[test]
-fn a_server_that_was_removed_in_an_outage_joins_again() {
-    let steps = text(with_seed(53102).report());
-    assert!(steps.contains("On vault-2, join the cluster"), "{steps}");
-}
-
-#[test]
 fn a_slow_follower_needs_no_longer_timeout() {
     for seed in [1118, 1218] {
         let steps = text(with_seed(seed).report());
         assert!(steps.contains("a fast disk") && !steps.contains("--election-timeout"), "{steps}");
-    }
-}
-
-#[test]
-fn a_forced_server_never_replaces_the_majority() {
-    for case in of_kind("forced-cluster") {
-        let victim = case.expected["faults"][0]["victims"][0].as_str();
-        let mut risky = steps(case.report()).filter(|step| step.loses.is_some());
-        assert!(risky.all(|step| step.server.as_deref() == victim), "{}: {}", case.name, text(case.report()));
     }
 }
 
@@ -63,21 +48,19 @@ fn the_server_that_logs_the_alarm_corrupt_is_not_taken_for_the_damaged_one() {
     let report = report(&with_seed(45119).files[..1]);
     let text = text(&report);
     assert!(text.contains("endpoint hashkv --cluster") && text.contains("alarm disarm"), "{text}");
-    assert!(steps(&report).filter(|step| step.loses.is_some()).all(|step| step.text.contains("ODD_SERVER")), "{text}");
+    assert!(text.contains("whose hash differs") && text.contains("--down LOST_VOTERS"), "{text}");
 }
 
 #[test]
 fn servers_with_a_wrong_token_never_replace_the_real_data() {
     for case in of_kind("wrong-token") {
         let victims = case.expected["faults"][0]["victims"].as_array().expect("a list");
-        let moved = steps(case.report()).filter(|step| step.text.contains("move the old data"));
-        let moved: Vec<_> = moved.filter_map(|step| step.server.as_deref()).collect();
+        let victims = BTreeSet::from_iter(victims.iter().filter_map(|victim| victim.as_str()));
 
-        // Without a majority of the others, only `advise` has a plan.
-        let has_majority = 2 * victims.len() < case.files.len();
-        let expected = if has_majority { &victims[..] } else { &[] };
-        let is_right = moved.len() == expected.len() && expected.iter().all(|one| moved.iter().any(|name| one == name));
-        assert!(is_right, "{}: {}", case.name, text(case.report()));
+        let text = text(case.report());
+        let lost = text.split(" --down ").filter_map(|rest| rest.split_once(" --for")).map(|(names, _)| names);
+        let lost = BTreeSet::from_iter(lost.flat_map(|names| names.split(',')));
+        assert_eq!(lost, victims, "{}: {text}", case.name);
     }
 }
 
@@ -117,15 +100,14 @@ fn a_fault_that_is_still_open_comes_first_in_the_remedy() {
 }
 
 #[test]
-fn a_log_without_the_voters_or_the_program_gets_no_step_that_changes_anything() {
-    let files = &with_seed(45119).files;
-    assert!(steps(&report(files)).any(|step| step.loses.is_some()));
+fn a_log_without_the_voters_or_the_program_gets_no_step_that_changes_an_address() {
+    let files = &with_seed(26054).files;
+    assert!(text(&report(files)).contains("member update"));
 
     let has_voters = |line: &str| ["voters", "quorum", "peers:"].iter().any(|word| line.contains(word));
     for files in [with_lines(files, |line| !has_voters(line)), with_lines(files, |line| !line.contains("data"))] {
-        let report = report(&files);
-        let [check, manual] = &Vec::from_iter(steps(&report))[..] else { panic!("{}", report.full_text()) };
-        assert!(check.commands[0].contains("hashkv") && manual.text.contains("manual of etcd"), "{}", report.text());
+        let text = text(&report(&files));
+        assert!(!text.contains("member update") && text.contains("manual of etcd"), "{text}");
     }
 }
 
@@ -144,9 +126,8 @@ fn k3s_gets_no_options_of_etcd() {
 fn a_forced_server_is_stopped_only_after_the_question_whether_it_should_stay() {
     for case in of_kind("forced-cluster") {
         let steps = &case.report().main_incident().expect("an incident").causes[0].steps;
-        let asks = steps.iter().position(|step| step.text.contains("on purpose"));
-        let stops = steps.iter().position(|step| step.text.starts_with("Stop "));
-        assert!(asks.is_some() && asks < stops, "{}: {}", case.name, text(case.report()));
+        let stops = steps.iter().any(|step| step.text.starts_with("Stop "));
+        assert!(steps[0].text.contains("on purpose") && !stops, "{}: {}", case.name, text(case.report()));
     }
 }
 
@@ -180,14 +161,13 @@ fn a_quota_that_is_still_reached_comes_before_an_earlier_election() {
 }
 
 #[test]
-fn a_leader_that_may_be_frozen_is_resumed_before_a_damaged_follower_is_removed() {
+fn a_leader_that_may_be_frozen_is_resumed_before_a_damaged_follower_is_replaced() {
     for case in of_kind("log-damaged-follower-and-leader-frozen") {
         let remedy = &case.report().remedy;
-        let Some(removal) = remedy.find("Remove ") else { continue };
+        let Some(removal) = remedy.find("Ask advise") else { continue };
 
         let is_open = case.report().main_incident().is_some_and(|incident| incident.to.is_none());
         assert!(!is_open || remedy[..removal].contains("resume its machine"), "{}: {remedy}", case.name);
-        assert!(remedy[..removal].contains("has a leader"), "{}: {remedy}", case.name);
     }
 }
 
@@ -195,13 +175,13 @@ fn a_leader_that_may_be_frozen_is_resumed_before_a_damaged_follower_is_removed()
 fn a_copy_of_another_member_is_replaced_and_the_original_stays() {
     let report = with_seed(15169).report();
     assert!(report.cause.text.starts_with("node1 runs under the ID of node2."), "{}", report.text());
-    assert!(report.remedy.contains("member remove d4fe") && !report.remedy.contains("e78d"), "{}", report.remedy);
+    assert!(report.remedy.contains("--down node1 --for etcd"), "{}", report.remedy);
 }
 
 #[test]
 fn an_original_that_panics_because_of_its_copy_keeps_its_data() {
     let remedy = &with_seed(18172).report().remedy;
-    assert!(remedy.contains("On cedar, move the old data") && !remedy.contains("On alder, move"), "{remedy}");
+    assert!(remedy.contains("--down cedar --for etcd"), "{remedy}");
     assert!(!remedy.contains("you are done"), "{remedy}");
     assert!(
         remedy.find("Stop birch and alder.").is_some_and(|at| Some(at) < remedy.find("Start birch and alder.")),
@@ -262,17 +242,24 @@ fn a_cluster_without_an_intact_majority_is_left_to_advise() {
     assert!(text.contains("raftarium advise") && text.contains("--down"), "{text}");
 }
 
-fn no_remedy_rebuilds_a_cluster(part: Part) {
-    const REBUILDS: [&str; 5] =
-        ["snapshot restore", "peers.json", "--cluster-reset", "--force-new-cluster", "/db/load"];
+fn no_remedy_changes_the_members(part: Part) {
+    const CHANGES: [&str; 7] = [
+        "snapshot restore",
+        "peers.json",
+        "--force-new-cluster",
+        "member remove",
+        "member add",
+        "remove-peer",
+        " join ",
+    ];
 
     for case in sweep(part).chain([with_seed(28202), with_seed(72059)]) {
         let mut commands = steps(case.report()).flat_map(|step| &step.commands);
-        let rebuilds = commands.any(|line| REBUILDS.iter().any(|word| line.contains(word)));
-        assert!(!rebuilds, "{}: {}", case.name, text(case.report()));
+        let changes = commands.any(|line| CHANGES.iter().any(|word| line.contains(word)));
+        assert!(!changes, "{}: {}", case.name, text(case.report()));
     }
 }
-test_in_two_parts!(no_remedy_rebuilds_a_cluster);
+test_in_two_parts!(no_remedy_changes_the_members);
 
 #[test]
 fn no_timeout_is_advised_against_a_pause_that_can_have_been_long() {

@@ -25,7 +25,8 @@ fn each_answer_fits_one_screen(part: Part) {
         let (report, text) = (case.report(), case.report().text());
         let steps = report.incidents.iter().flat_map(|incident| &incident.causes).flat_map(|cause| &cause.steps);
         let to_copy = Vec::from_iter(steps.flat_map(|step| step.commands.iter().chain([&step.text])));
-        let fits = |line: &str| line.chars().count() <= 100 || to_copy.iter().any(|text| text.contains(line.trim()));
+        let is_to_copy = |line: &str| line.starts_with("raftarium ") || to_copy.iter().any(|text| text.contains(line));
+        let fits = |line: &str| line.chars().count() <= 100 || is_to_copy(line.trim());
 
         // A planned stop that still lasts also has a step.
         let height = match report.cause.code {
@@ -62,7 +63,9 @@ fn an_answer_that_ends_without_a_leader_names_advise(part: Part) {
     for case in recordings(part) {
         let report = case.report();
         if report.incidents.iter().any(|incident| incident.effect == Effect::NoLeader && incident.to.is_none()) {
-            assert!(flat(&report.text()).contains("raftarium advise"), "{}: {}", case.name, report.text());
+            let text = flat(&report.text());
+            let needs_backup = text.contains("no server with intact data");
+            assert!(text.contains("raftarium advise --voters") || needs_backup, "{}: {text}", case.name);
         }
     }
 }

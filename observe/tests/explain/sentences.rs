@@ -104,7 +104,7 @@ fn the_answer_names_the_servers_with_the_fault() {
         (1136, "Packets to or from node3, node2 and node1"),
         (42063, "Packets between etcd02 and the others"),
         (46053, "Packets between infra1 and the others"),
-        (44059, "infra0 and infra1 didn't run, so the cluster had no majority"),
+        (44059, "infra1 didn't run, so the cluster had no majority"),
         (44100, "can't run the program on prod-vault-d700 and prod-vault-cc42"),
         (44121, "started at the new address 172.17.0.1"),
         (46106, "because a certificate is for another name or address"),
@@ -316,7 +316,7 @@ fn the_first_step_fits_the_reason() {
 fn a_command_with_hidden_names_says_so() {
     let report = with_seed(15169).report().clone().without_names();
     let mut steps = report.main_incident().expect("an incident").causes[0].steps.iter();
-    let step = steps.find(|step| step.commands.concat().contains("member add")).expect("a new member");
+    let step = steps.find(|step| step.commands.concat().contains("raftarium advise")).expect("a command");
     assert!(step.text.contains("from the full answer"), "{}", step.text);
 }
 

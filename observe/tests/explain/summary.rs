@@ -121,7 +121,7 @@ fn the_first_sentence_and_the_outcome_agree() {
         (with_seed(26085), Failed, "At the end of the logs, the cluster is stopped"),
         (with_seed(1153), Failed, "At the end of the logs, writes still fail or wait"),
         (with_seed(9009), Unknown, "At the end of the logs, the cluster has a leader, but writes may have failed"),
-        (with_seed(2054), Worked, "At the end of the logs, the cluster has a leader, but the fault on cp-a remains"),
+        (with_seed(1127), Worked, "At the end of the logs, the cluster has a leader, but the fault on etcd01 remains"),
         (
             everyday_case("consul-1.7.3-same-node-name"),
             Failed,

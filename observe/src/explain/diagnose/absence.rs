@@ -23,7 +23,7 @@ use crate::explain::timeline::states::START;
 use crate::moment::{Duration, Moment, Span};
 
 /// The number of servers that are looked at. Only damaged logs name more.
-const MOST_SERVERS: usize = 64;
+pub(super) const MOST_SERVERS: usize = 64;
 
 /// The reason for which a server was missed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -137,8 +137,7 @@ pub(super) fn find<'a>(case: &Case<'a>) -> Vec<Absence<'a>> {
         Fact::Removed(name) => case.named(name),
         _ => None,
     };
-    let earlier = case.cluster.servers.ids().filter(|server| case.cluster.has_removed(*server, case.core.start));
-    let removed = BTreeSet::from_iter(case.during().filter_map(removal).chain(earlier));
+    let removed = BTreeSet::from_iter(case.during().filter_map(removal).chain(case.gone.iter().copied()));
     let is_forced = case.during().any(|line| line.fact == Fact::Forced);
     let only_voter = case.leader().filter(|_| !case.is_outage() && case.knows_voters() && case.voters() == 1);
     let is_voter =

@@ -9,8 +9,10 @@ use super::absence::{self, Absence};
 use super::candidate::{Candidate, span_of};
 use crate::explain::model::fact::{Fact, Name};
 use crate::explain::model::incident::LASTING;
+use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
+use crate::explain::model::system::System;
 use crate::explain::model::timing::{ROUNDING, Timing};
 use crate::explain::model::words::list;
 use crate::explain::timeline::clocks::{Before, LogTime};
@@ -40,6 +42,8 @@ pub(crate) struct Case<'a> {
     pub(super) led: Option<Leadership>,
     /// The servers that were down, or that the others missed.
     pub(super) absent: Vec<Absence<'a>>,
+    /// The servers that had left the cluster before the trouble, and so have no part in it.
+    pub(super) gone: BTreeSet<ServerId>,
     /// The lines of the trouble's whole window, in order of time.
     around: Vec<&'a Record>,
     voters: Option<usize>,
@@ -65,7 +69,8 @@ impl<'a> Case<'a> {
         }
 
         let voters = cluster.voters(counted_at);
-        let mut case = Self { cluster, timing, trouble, span, core, led, absent: Vec::new(), around, voters };
+        let gone = cluster.members.gone(core);
+        let mut case = Self { cluster, timing, trouble, span, core, led, absent: Vec::new(), gone, around, voters };
         case.absent = absence::find(&case);
         case
     }
@@ -191,7 +196,7 @@ impl<'a> Case<'a> {
 
     /// Returns the number of voters. Without a line that shows it, these are the servers that the logs name.
     pub(super) fn voters(&self) -> usize {
-        self.voters.unwrap_or_else(|| self.cluster.servers.count())
+        self.voters.unwrap_or_else(|| self.cluster.servers.count().saturating_sub(self.gone.len()).max(1))
     }
 
     pub(super) fn knows_voters(&self) -> bool {
@@ -203,29 +208,36 @@ impl<'a> Case<'a> {
         self.voters().div_ceil(2)
     }
 
-    /// Returns the number of servers with a log.
+    /// Returns the number of members with a log.
     pub(super) fn logs(&self) -> usize {
-        self.cluster.servers.all.iter().filter(|server| server.has_log && !server.is_unknown).count()
+        let members = self.cluster.servers.iter().filter(|(id, _)| !self.gone.contains(id));
+        members.filter(|(_, server)| server.has_log && !server.is_unknown).count()
     }
 
-    /// Whether the cluster still counts on this server at the end of the logs.
+    /// Whether a server is a member at the end of the logs.
     pub(super) fn is_member(&self, server: ServerId) -> bool {
-        !self.has_left(server) && self.cluster.lists(server)
+        self.cluster.members.has(server)
     }
 
-    /// Whether this server has left the cluster, or somebody has removed it on purpose.
-    pub(super) fn has_left(&self, server: ServerId) -> bool {
-        self.cluster.membership.iter().any(|line| match &line.fact {
-            Fact::Removed(name) => self.named(name) == Some(server),
-            Fact::Left(host) => self.cluster.servers.at_host(host) == Some(server),
+    /// Whether a server has left on purpose. The autopilot of Consul and Nomad also removes a server that has died, so
+    /// only its goodbye in the gossip shows a purpose.
+    pub(super) fn is_planned_departure(&self, server: ServerId) -> bool {
+        let says_goodbye = |line: &Record| match &line.fact {
+            Fact::Left(name) => self.cluster.servers.at_host(name) == Some(server) && !line.has(Phrase::ForcedLeave),
             _ => false,
-        })
+        };
+        let has_autopilot = matches!(self.cluster.system, System::Consul | System::Nomad);
+
+        !self.is_member(server) && (!has_autopilot || self.cluster.servers.records().any(says_goodbye))
     }
 
-    /// Returns the largest group of servers that were out at the same time.
+    /// Returns the largest group of members that were out at the same time.
     pub(super) fn out_together(&self) -> Vec<&Absence<'a>> {
         let out = || self.absent.iter().filter(|absence| absence.is_out());
-        let out_at = |at: Moment| Vec::from_iter(out().filter(|absence| absence.covers(at)));
+        let out_at = |at: Moment| {
+            let gone = self.cluster.members.gone(Span::at(at.max(self.span.start)));
+            Vec::from_iter(out().filter(|absence| absence.covers(at) && !gone.contains(&absence.server)))
+        };
 
         out().map(|absence| out_at(absence.from)).max_by_key(Vec::len).unwrap_or_default()
     }

@@ -24,6 +24,7 @@ mod other_cluster;
 mod passed;
 mod planned;
 mod proxy;
+mod removed;
 mod reported;
 mod sealed;
 mod slow_database;
@@ -65,6 +66,7 @@ const RULES: &[Rule] = &[
     passed::propose,
     planned::propose,
     proxy::propose,
+    removed::propose,
     sealed::propose,
     slow_database::propose,
     slow_disk::propose,

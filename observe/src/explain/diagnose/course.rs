@@ -64,7 +64,7 @@ fn can_end_unseen(case: &Case<'_>, cause: &Candidate<'_>, harm: &Trouble) -> boo
     }
 }
 
-/// Returns the servers of a cause that aren't back at the end of the logs. If its lines go on to the end, these are all.
+/// Returns the members of a cause that aren't back at the end of the logs. If its lines go on to the end, these are all.
 pub(super) fn not_back(case: &Case<'_>, cause: &Candidate<'_>) -> BTreeSet<ServerId> {
     let repeats = cause.depth() > Depth::Symptom && cause.lasts.is_some_and(|lasts| reaches_the_end(case, lasts));
     let is_away = |server: ServerId| {
@@ -73,9 +73,7 @@ pub(super) fn not_back(case: &Case<'_>, cause: &Candidate<'_>) -> BTreeSet<Serve
         is_down || (cause.fault.code() != Code::NoFault && has_fault())
     };
 
-    let members = cause.servers.iter().copied().filter(|server| !case.cluster.has_removed(*server, Moment::MAX));
-    let subjects = if cause.fault == Fault::Removed { cause.servers.clone() } else { members.collect() };
-    subjects.into_iter().filter(|server| is_away(*server)).collect()
+    cause.servers.iter().copied().filter(|server| case.is_member(*server) && is_away(*server)).collect()
 }
 
 /// Whether the others miss a server after the last line of its fault, and no line since then shows that it worked.
@@ -98,7 +96,7 @@ fn is_missed_later(case: &Case<'_>, cause: &Candidate<'_>, server: ServerId) -> 
         Fact::Unreachable { peer, .. } => line.at > case.core.end && case.named(peer) == Some(server),
         _ => false,
     };
-    !case.has_left(server) && !later().any(works) && later().any(misses)
+    !later().any(works) && later().any(misses)
 }
 
 /// Whether a server still searches a leader. Some followers go quiet without a line when they have found one.
@@ -114,7 +112,7 @@ fn stays_down(case: &Case<'_>, absence: &Absence<'_>) -> bool {
     let last_line = case.server(absence.server).span.map(|log| log.end);
     let is_quiet = absence.own.is_some() || absence.missed.iter().any(|line| Some(line.until + ROUNDING) > last_line);
 
-    absence.is_down() && absence.to.is_none() && is_quiet && !case.has_left(absence.server)
+    absence.is_down() && absence.to.is_none() && is_quiet
 }
 
 /// Whether the logs end in this time of a fault. Healthy servers are quiet, so logs often end with the recovery, and

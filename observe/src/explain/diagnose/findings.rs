@@ -11,7 +11,7 @@ use super::warnings::{self, Warning};
 use super::{all_clear, gravity, situation, unknowns};
 use crate::explain::model::answer::{Certainty, Code};
 use crate::explain::model::fault::{Fault, Manner, Situation};
-use crate::explain::model::incident::{Diagnosis, Incident, Rival};
+use crate::explain::model::incident::{Diagnosis, Effect, Incident, Rival};
 use crate::explain::model::quote::Quote;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
@@ -30,6 +30,8 @@ pub(crate) struct Findings {
     pub(crate) answer: Diagnosis,
     /// The place of the incident that still lasts, or else of the gravest one.
     pub(crate) main: Option<usize>,
+    /// The cluster at the end of the logs, if it has no leader then.
+    pub(crate) leaderless: Option<Situation>,
 }
 
 /// Returns the steps against a fault. The caller passes it in, because remedies are a higher layer.
@@ -62,7 +64,9 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String], advis
     };
 
     let summary = summary::of(cluster, &news, &troubles.skipped, main.map(|main| news[main]), answer.code);
-    Findings { summary, incidents, warnings, answer, main }
+    let open = news.iter().find(|judged| judged.harm.effect == Effect::NoLeader && judged.harm.to.is_none());
+    let leaderless = open.map(|open| situation::of(cluster, &open.verdict.cause, serves));
+    Findings { summary, incidents, warnings, answer, main, leaderless }
 }
 
 /// Returns the first cause of the main incident. An unknown message of the blamed server comes before a mere symptom.

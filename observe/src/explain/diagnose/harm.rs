@@ -111,7 +111,7 @@ fn without_majority(case: &Case<'_>, verdict: &Verdict<'_>) -> Option<Span> {
     for cause in verdict.causes().filter(|cause| cause.depth() > Depth::Symptom && cause.hits() == Hits::Server) {
         losses.extend(cause.servers.iter().filter_map(|&server| Some(Loss { server, span: cause.lasts? })));
     }
-    losses.retain(|loss| case.is_member(loss.server));
+    losses.retain(|loss| case.cluster.members.has_voter(loss.server));
 
     let lacks_majority = |at: &Moment| {
         let lost = losses.iter().filter(|loss| loss.span.contains(*at)).map(|loss| loss.server);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::explain::diagnose::absence::MOST_SERVERS;
 use crate::explain::diagnose::candidate::Candidate;
 use crate::explain::model::fact::{Fact, Failure};
 use crate::explain::model::fault::{Fault, Health, Member, Situation};
@@ -10,11 +11,10 @@ use crate::explain::model::names::is_id;
 use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
-use crate::explain::model::system::System;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::states::State;
-use crate::moment::{Duration, Moment};
+use crate::moment::Duration;
 
 /// An empty start this long before the first line of a cause still belongs to it.
 const EMPTY_START: Duration = Duration::seconds(60);
@@ -23,16 +23,9 @@ const EMPTY_START: Duration = Duration::seconds(60);
 pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situation {
     let affected = affected(cluster, cause);
 
-    let is_subject = |server: &ServerId| cause.fault == Fault::Removed && affected.contains(server);
-    let is_retired = |server: ServerId| {
-        // HashiCorp's servers rejoin at their next start, so only those that can't start are gone for good.
-        let is_dropped = !affected.contains(&server) && !cluster.lists(server) && has_bad_data(cluster, server);
-        is_dropped || cluster.has_removed(server, Moment::MAX)
-    };
-
     // The unknown writer of stray lines is no further server.
     let known = cluster.servers.ids().filter(|server| !cluster.servers.all[*server].is_unknown);
-    let known = known.filter(|server| is_subject(server) || !is_retired(*server));
+    let known = known.filter(|server| cluster.members.has(*server)).take(MOST_SERVERS);
     let mut members: Vec<Member> = known.clone().map(|server| member(cluster, server)).collect();
     for (server, member) in known.zip(&mut members).filter(|(server, _)| affected.contains(server)) {
         let is_back = serves && cause.fault == Fault::Moved && has_port_again(cluster, server, member);
@@ -46,20 +39,15 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
         }
     }
 
-    let mut settings = cluster.settings();
-    if cause.fault == Fault::Forced {
-        // The forced server lists only itself.
-        let forced = cause.lines.iter().find(|record| record.fact == Fact::Forced);
-        let before = forced.and_then(|record| cluster.voters(record.at - ROUNDING));
-        settings.voters = before.max(settings.voters).filter(|voters| *voters > 1);
-    }
-
+    let settings = cluster.settings();
     let is_alarm = |record: &&Record| record.fact == Fact::Says(Meaning::Diverged) && record.has(Phrase::Alarm);
     let is_twin = |record: &&Record| matches!(record.fact, Fact::Twin(_)) || record.has(Phrase::SameName);
     // Only its data folder tells an etcd of its own from one inside k3s, which has other commands.
     let has_folder = members.iter().any(|member| member.settings.contains_key("data-dir"));
+    // Nobody can follow steps that use one name for two servers.
+    let has_own_names = BTreeSet::from_iter(members.iter().map(|member| &member.name)).len() == members.len();
     Situation {
-        shows_setup: settings.voters.is_some() && (has_folder || cluster.system != System::Etcd),
+        shows_setup: settings.voters.is_some() && has_own_names && has_folder,
         version: cluster.version(),
         settings,
         serves,
@@ -67,6 +55,8 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
         has_twin: cause.lines.iter().any(is_twin),
         refused: refused(cluster, cause),
         manner: cause.manner,
+        has_left: !affected.is_empty() && affected.iter().all(|server| !cluster.members.has(*server)),
+        was_recovered: cluster.members.recovery.is_some(),
         ..Situation::new(cluster.system, members)
     }
 }
@@ -113,6 +103,7 @@ fn member(cluster: &Cluster, server: ServerId) -> Member {
         address: address.map(ToString::to_string),
         settings: settings.collect(),
         health: health(cluster, server),
+        is_voter: cluster.members.has_voter(server),
         affected: false,
     }
 }
@@ -143,10 +134,6 @@ fn has_bad_data(cluster: &Cluster, server: ServerId) -> bool {
 fn health(cluster: &Cluster, server: ServerId) -> Health {
     if has_bad_data(cluster, server) {
         return Health::BadData;
-    }
-    // A server ends when it is told of its removal, but its data stays as it was.
-    if ends_with(cluster, server, |fact| *fact == Fact::Says(Meaning::Removed)) {
-        return Health::Down;
     }
 
     match (cluster.last_state(server), last_failure(cluster, server)) {

@@ -19,7 +19,6 @@ use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::servers::Server;
 use crate::explain::timeline::states::State;
 use crate::explain::timeline::troubles::Trouble;
-use crate::moment::Moment;
 
 const AT_THE_END: &str = "At the end of the logs";
 
@@ -39,6 +38,24 @@ impl Summary {
 /// Sums up the incidents. `answer` is the cause of the `main` one, or the statement that there is none.
 /// The `skipped` troubles are no incidents, because the logs have too many.
 pub(super) fn of(
+    cluster: &Cluster,
+    incidents: &[&Judged<'_>],
+    skipped: &[Trouble],
+    main: Option<&Judged<'_>>,
+    answer: Code,
+) -> Summary {
+    let mut summary = at_the_end(cluster, incidents, skipped, main, answer);
+
+    // A recovery decides which servers may start, so each answer tells of it.
+    if let Some(recovery) = cluster.members.recovery.as_ref().filter(|_| answer != Code::ForcedCluster) {
+        let name = &cluster.servers.all[recovery.server].label;
+        let how = if recovery.fact == Fact::Restored { "restored from a snapshot" } else { "recovered by force" };
+        summary.state += &format!(", and {name} was {how}");
+    }
+    summary
+}
+
+fn at_the_end(
     cluster: &Cluster,
     incidents: &[&Judged<'_>],
     skipped: &[Trouble],
@@ -111,7 +128,9 @@ fn is_stopped(cluster: &Cluster, cause: &Candidate<'_>) -> bool {
 
 /// Sums up logs that end without a sign of a leader. They can be too short for a timeline.
 fn without_leader(cluster: &Cluster, has_fault: bool) -> Summary {
-    let last_fact = |server: ServerId| last_sign(&cluster.servers.all[server]).map(|line| &line.fact);
+    let last_fact = |server: ServerId| {
+        last_sign(&cluster.servers.all[server]).filter(|_| cluster.members.has(server)).map(|line| &line.fact)
+    };
     let crashed = labels(cluster, |server| last_fact(server) == Some(&Fact::Crashes));
     let searching = labels(cluster, |server| last_fact(server).is_some_and(|fact| !fact.shows_leader()));
 
@@ -132,7 +151,7 @@ fn remaining_trouble(cluster: &Cluster, main: Option<&Judged<'_>>) -> String {
         return format!(", but the fault on {} remains", main.case.names(&main.not_back));
     }
 
-    let is_down = |server| cluster.last_state(server) == Some(State::Down) && !cluster.has_removed(server, Moment::MAX);
+    let is_down = |server| cluster.last_state(server) == Some(State::Down) && cluster.members.has(server);
     match &labels(cluster, is_down)[..] {
         [] => String::new(),
         [one] => format!(", but {one} is down"),

@@ -181,6 +181,8 @@ pub(crate) enum Fact {
     Disarmed,
     /// The server forms a new cluster from its old data, without the others.
     Forced,
+    /// etcd starts for the first time with a folder that was restored from a snapshot.
+    Restored,
     /// A client's write waited this long, or failed at once.
     WriteFails(Duration),
     /// A leader needs this many votes.
@@ -258,7 +260,12 @@ pub(crate) enum Fact {
         id: Name,
         address: Name,
     },
+    /// The cluster gets this server as a new member.
+    Added(Name),
+    /// etcd removes this ID for good.
     Removed(Name),
+    /// etcd refuses a message from this ID, because it was removed.
+    Shuns(Name),
     /// Another program gives this name to the server with this address.
     Called {
         name: Name,
@@ -270,6 +277,8 @@ pub(crate) enum Fact {
     Left(Name),
     /// It is empty if the end of the list is cut off.
     Voters(Vec<Name>),
+    /// The voters and the members without a vote. It is empty if the end of the list is cut off.
+    Members(Vec<Name>),
     /// The server doesn't find itself, with its address, in the list of members.
     Unlisted {
         me: Name,
@@ -313,6 +322,7 @@ impl Fact {
                 | Self::Healthy
                 | Self::Leads
                 | Self::OtherCluster(_)
+                | Self::Shuns(_)
                 | Self::Reachable(_)
                 | Self::Member { .. }
                 | Self::Majority(_)
@@ -331,7 +341,9 @@ impl Fact {
                 | Self::Settings { .. }
                 | Self::Setting { .. }
                 | Self::Member { .. }
+                | Self::Added(_)
                 | Self::Voters(_)
+                | Self::Members(_)
                 | Self::Complains
                 | Self::Says(_)
         )

@@ -241,6 +241,8 @@ pub(crate) struct Member {
     /// `initial-cluster-token`, `quota-backend-bytes`. Lists have commas. The values come from a log, so they need quoting.
     pub(crate) settings: BTreeMap<&'static str, String>,
     pub(crate) health: Health,
+    /// Whether it counts for the majority, as far as the logs show.
+    pub(crate) is_voter: bool,
     /// Whether it has the fault.
     pub(crate) affected: bool,
 }
@@ -253,10 +255,10 @@ pub(crate) struct Situation {
     pub(crate) version: Option<String>,
     /// `voters` is `None` unless a line shows the number.
     pub(crate) settings: Settings,
-    /// The servers that the logs name, except the removed ones. There can be more.
+    /// The members that the logs name. There can be more.
     pub(crate) members: Vec<Member>,
-    /// Whether the input shows the voters, and the way in which the program is run. Otherwise, a step that changes
-    /// data or members would rest on a guess.
+    /// Whether the input shows the voters, and the way in which etcd is run. Otherwise, a step that changes its
+    /// data or its addresses would rest on a guess.
     pub(crate) shows_setup: bool,
     /// Whether lines show a leader at the end of the logs, and no open outage.
     pub(crate) serves: bool,
@@ -267,6 +269,10 @@ pub(crate) struct Situation {
     /// The hosts whose certificates were refused, if the logs name no server there.
     pub(crate) refused: BTreeSet<String>,
     pub(crate) manner: Option<Manner>,
+    /// Whether all servers with the fault have left the cluster.
+    pub(crate) has_left: bool,
+    /// Whether somebody has forced or restored a new cluster. The servers that it has left behind are no members.
+    pub(crate) was_recovered: bool,
 }
 
 impl Situation {
@@ -283,6 +289,8 @@ impl Situation {
             has_twin: false,
             refused: BTreeSet::new(),
             manner: None,
+            has_left: false,
+            was_recovered: false,
         }
     }
 }

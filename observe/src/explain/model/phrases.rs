@@ -15,8 +15,12 @@ pub(crate) enum Phrase {
     FailedRecovery,
     /// A program writes this only when its start fails.
     FailedStart,
+    /// Somebody else takes a failed server out of the gossip.
+    ForcedLeave,
     /// etcd gets a message that only a leader sends.
     FromLeader,
+    /// A server of Consul or Nomad joins the gossip.
+    JoinsGossip,
     /// Two IDs differ.
     Mismatch,
     /// The server isn't set up for TLS.
@@ -33,6 +37,8 @@ pub(crate) enum Phrase {
     RaisesAlarm,
     /// The other end has refused the handshake of TLS.
     RefusedByPeer,
+    /// A leader of HashiCorp sends entries or a heartbeat to a follower.
+    Replication,
     /// Two servers of Consul or Nomad have the same name.
     SameName,
     /// Vault names its seal.
@@ -58,7 +64,9 @@ impl Phrase {
             Self::ChangesMembers => &["updating configuration"],
             Self::FailedRecovery => &["recovery failed"],
             Self::FailedStart => &GIVES_UP,
+            Self::ForcedLeave => &["(forced)"],
             Self::FromLeader => &["a MsgApp message", "a MsgHeartbeat message", "a MsgSnap message"],
+            Self::JoinsGossip => &["EventMemberJoin"],
             Self::Mismatch => &["mismatch"],
             Self::NoTls => &["not configured for TLS", "no certificates configured"],
             Self::NoVoter => &["stable configuration"],
@@ -67,6 +75,7 @@ impl Phrase {
             Self::Panic => &["panic", "fatal error"],
             Self::RaisesAlarm => &["alarm raised", " raised by peer"],
             Self::RefusedByPeer => &["remote error: tls"],
+            Self::Replication => &["to heartbeat to", "appendEntries to", "AppendEntries to"],
             Self::SameName => &["name conflicts"],
             Self::Seal => &["sealed"],
             Self::Signal => &["SIG"],

@@ -19,6 +19,9 @@ pub struct Step {
     /// Whether the step belongs to a remedy that we have never carried out on a real cluster of this kind.
     #[serde(default)]
     pub untried: bool,
+    /// Whether the step names the way to a new cluster, for one that has lost its majority.
+    #[serde(skip)]
+    pub(crate) is_last_resort: bool,
 }
 
 impl Step {
@@ -27,7 +30,14 @@ impl Step {
 
     /// Returns a step that has only a text.
     pub(crate) fn new(text: &str) -> Self {
-        Self { text: text.to_owned(), server: None, commands: Vec::new(), loses: None, untried: false }
+        Self {
+            text: text.to_owned(),
+            server: None,
+            commands: Vec::new(),
+            loses: None,
+            untried: false,
+            is_last_resort: false,
+        }
     }
 
     /// Changes each text that can contain a name.

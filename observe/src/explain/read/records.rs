@@ -129,6 +129,18 @@ impl Records {
                 let recent = self.all.split_off(self.all.len().saturating_sub(NEAR));
                 return self.all.extend(recent.into_iter().filter(|known| !matches!(known.fact, Fact::Voters(_))));
             }
+            // Only the last of several lists counts, and it must stay behind the changes that have led to it.
+            Fact::Members(members) => {
+                let is_outdated = |known: &Record| {
+                    matches!(known.fact, Fact::Members(_)) && (members.is_empty() || record.at - known.at < SECOND)
+                };
+                if let Some(back) = self.all.iter().rev().take(NEAR).position(is_outdated) {
+                    self.all.remove(self.all.len() - 1 - back);
+                }
+                if members.is_empty() {
+                    return;
+                }
+            }
             // At its start, etcd repeats all earlier lists of members.
             Fact::Voters(_) => {
                 let recent = self.all.iter_mut().rev().take(NEAR).take_while(|known| record.at - known.at < SECOND);

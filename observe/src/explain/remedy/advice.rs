@@ -2,7 +2,8 @@
 
 use super::cluster::{host_name, names};
 use super::plan::Plan;
-use super::{etcd, hashicorp, machine, manual, network, recovery, timeouts};
+use super::{damage, etcd, hashicorp, machine, network, referral, timeouts};
+use crate::explain::model::answer::Code;
 use crate::explain::model::fault::{Fault, Health, Manner};
 use crate::explain::model::system::System;
 
@@ -16,17 +17,27 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     let is_etcd = cluster.system == System::Etcd;
     let has_names = cluster.members.iter().any(|member| host_name(member).is_some());
 
+    if cluster.was_recovered && *cluster.fault != Fault::Forced {
+        plan.say(
+            "Keep each server off that still has its data from before the recovery. Such servers can form a second \
+             cluster, which loses confirmed writes. They may only join with an empty data folder.",
+        );
+    }
+
     match *cluster.fault {
+        // These steps compare the settings of all servers, because any of them can have the wrong key.
+        Fault::OtherCluster if hashicorp::has_gossip(cluster) => hashicorp::strangers(plan),
+        _ if cluster.has_left => left(plan),
         Fault::Unknown => {}
+        Fault::Removed => plan.say("The server has joined again. Check that it runs, and has a vote."),
         Fault::Planned | Fault::Passed => planned(plan),
         Fault::Down if cluster.manner == Some(Manner::NeverJoined) => never_joined(plan),
         Fault::Down => down(plan),
         Fault::Sealed | Fault::TooManySealed => sealed(plan),
 
         Fault::Damaged if cluster.is_corrupt => etcd::corruption(plan),
-        Fault::OtherCluster if hashicorp::has_gossip(cluster) => hashicorp::strangers(plan),
-        Fault::Damaged | Fault::Forgot | Fault::EmptyMajority => recovery::recover(plan),
-        Fault::Forced | Fault::OtherCluster | Fault::Removed => recovery::recover(plan),
+        Fault::Damaged | Fault::Forgot | Fault::EmptyMajority | Fault::OtherCluster => damage::advise(plan),
+        Fault::Forced => damage::split(plan),
 
         Fault::Moved if cluster.serves && cluster.affected().is_empty() => {
             plan.say("The cluster has a leader again. Check that each server listens at its registered address.");
@@ -54,6 +65,23 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     }
 }
 
+/// Adds the steps for a fault whose servers are no members any more. No step concerns these servers.
+fn left(plan: &mut Plan<'_>) {
+    let cluster = plan.cluster;
+    plan.say(format!(
+        "The servers of this incident have left the cluster, so check that it still has enough voters. To add a \
+         member, follow {}.",
+        referral::manual(cluster)
+    ));
+
+    if hashicorp::has_gossip(cluster) && !cluster.was_recovered && cluster.fault.code() != Code::NoFault {
+        plan.say(
+            "The autopilot also removes a server that fails. Such a server joins again when it runs without its fault. \
+             Copy its data folder before you change it.",
+        );
+    }
+}
+
 fn planned(plan: &mut Plan<'_>) {
     let stopped = plan.cluster.those(|member| member.affected && member.health == Health::Down);
     if stopped.is_empty() {
@@ -75,7 +103,7 @@ fn down(plan: &mut Plan<'_>) {
     if !away.is_empty() {
         plan.resume(&away, AS_BEFORE);
     } else if cluster.serves {
-        plan.say("The cluster has a leader again. Check that all servers run.");
+        plan.say("The cluster has a leader again. Check that all members run.");
     }
 
     let who = names(&cluster.affected());
@@ -93,7 +121,7 @@ fn down(plan: &mut Plan<'_>) {
     }
 
     if !cluster.serves && cluster.left(&away) > 0 && !cluster.has_majority(&away) {
-        manual::refer_to_advise(plan);
+        plan.add(referral::last_resort(plan.cluster, &away));
     }
     if cluster.settings.voters == Some(2) {
         plan.say("Then run three servers: two tolerate no failure.");
@@ -104,7 +132,7 @@ fn down(plan: &mut Plan<'_>) {
 fn never_joined(plan: &mut Plan<'_>) {
     if !plan.cluster.serves {
         plan.start(&plan.cluster.affected(), " at its registered address", "Its vote is needed, even to remove it.");
-        manual::refer_to_advise(plan);
+        plan.add(referral::last_resort(plan.cluster, &plan.cluster.affected()));
     }
     plan.say("Next time, add a server without a vote first: as a learner, or as a non-voter. Promote it when it runs.");
 }
@@ -113,7 +141,7 @@ fn sealed(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
     let sealed = cluster.waiting();
     if !sealed.is_empty() || !cluster.serves {
-        plan.unseal(&sealed);
+        plan.unseal(&sealed, plan.condition(&sealed));
     }
-    plan.say("Vault starts sealed. Unseal each server after a restart, or set up auto-unseal.");
+    plan.say("Vault starts sealed. Unseal each member after a restart, or set up auto-unseal.");
 }

@@ -1,44 +1,43 @@
-//! The first step of each remedy that removes or forces something.
+//! The checks that come before a step that stops a server or takes something from it.
 //!
-//! Logs are old by the time that somebody reads them, and a diagnosis can be wrong. So the check asks the running
-//! cluster. Its commands change nothing, and need no leader. Its text says with which result to stop.
+//! Logs are old by the time that somebody reads them, and a diagnosis can be wrong. So a check asks the running
+//! cluster. Its commands change nothing. Its text says with which result to stop.
 
 use super::cluster::Cluster;
 use super::etcd::etcdctl;
-use super::plan::Procedure;
-use super::recovery::program;
-use super::shell::Command;
+use super::shell::{Command, sh};
+use crate::explain::model::fault::Member;
+use crate::explain::model::system::System;
 
 pub(super) struct Check {
     pub(super) text: String,
     pub(super) commands: Vec<Command>,
 }
 
-/// Returns the check before a procedure that takes something from the servers `who`.
-pub(super) fn before(procedure: Procedure, cluster: &Cluster<'_>, who: &str) -> Check {
-    match procedure {
-        Procedure::Replace if cluster.is_corrupt => Check {
-            text: "Check that the servers' data differs: compare their hashes while no client writes. If all agree, \
-                   stop here, and only clear any alarm. If no majority agrees, only a snapshot helps."
-                .to_owned(),
-            commands: vec![etcdctl(cluster, None).and(" endpoint hashkv --cluster", &[])],
-        },
-        Procedure::Replace if cluster.has_twin => ask_each(
-            cluster,
-            "Check that two servers have one ID",
-            "If all of them answer, each with an ID of its own, stop here",
-        ),
-        Procedure::Replace => ask_each(
-            cluster,
-            &format!("Check the fault of {who}"),
-            "If all of them have the same leader, and the same Raft index after a write, stop here",
-        ),
-        Procedure::Force => ask_each(
-            cluster,
-            "Check that the cluster is still down",
-            "If a majority of the voters has a leader and your data, stop here",
-        ),
-        Procedure::Compact => alarm(cluster),
+/// Returns the check whether the servers `who` have bad data.
+pub(super) fn fault(cluster: &Cluster<'_>, who: &str) -> Check {
+    if cluster.has_twin {
+        let stop = "If all of them answer, each with an ID of its own, stop here";
+        return ask_each(cluster, "Check that two servers have one ID", stop);
+    }
+
+    let stop = "If all of them have the same leader, and the same Raft index after a write, stop here";
+    ask_each(cluster, &format!("Check the fault of {who}"), stop)
+}
+
+/// Returns the check whether the cluster still lacks a leader.
+pub(super) fn outage(cluster: &Cluster<'_>) -> Check {
+    let stop = "If a majority of the voters has a leader and your data, stop here";
+    ask_each(cluster, "Check that the cluster is still down", stop)
+}
+
+/// Returns the check whether the data of etcd's members differs.
+pub(super) fn hashes(cluster: &Cluster<'_>) -> Check {
+    Check {
+        text: "Check that the servers' data differs: compare their hashes while no client writes. If all agree, stop \
+               here, and only clear any alarm. If no majority agrees, only a snapshot helps."
+            .to_owned(),
+        commands: vec![etcdctl(cluster, None).and(" endpoint hashkv --cluster", &[])],
     }
 }
 
@@ -51,9 +50,20 @@ pub(super) fn alarm(cluster: &Cluster<'_>) -> Check {
 }
 
 fn ask_each(cluster: &Cluster<'_>, claim: &str, stop: &str) -> Check {
-    let state = |member| Some(program(cluster)?.state(cluster, member));
-    let mut commands: Vec<Command> = cluster.members.iter().filter_map(state).collect();
+    let mut commands: Vec<Command> = cluster.members.iter().filter_map(|member| state(cluster, member)).collect();
     commands.dedup();
 
     Check { text: format!("{claim}: ask each server for its state. {stop}."), commands }
+}
+
+/// Returns a command that shows a member's leader and Raft index. It works without a leader.
+fn state(cluster: &Cluster<'_>, member: &Member) -> Option<Command> {
+    Some(match cluster.system {
+        System::Etcd => etcdctl(cluster, Some(member)).and(" endpoint status --write-out=table", &[]),
+        System::Consul => sh("consul info", &[]),
+        System::Nomad => sh("nomad agent-info", &[]),
+        System::Vault => sh("vault status", &[]),
+        System::Rqlite => sh("curl HTTP_URL/status", &[]),
+        System::HashiCorp => return None,
+    })
 }

@@ -1,6 +1,6 @@
 //! The questions that remedies ask about a cluster.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use super::shell::Word;
@@ -18,7 +18,6 @@ pub(super) enum Host {
     Kubeadm,
     /// k3s or RKE2, which manage the members themselves.
     K3s {
-        program: Word,
         /// The folder that contains `db` and `tls`.
         folder: Word,
     },
@@ -38,6 +37,8 @@ pub(super) struct Cluster<'a> {
     pub(super) refused: &'a BTreeSet<String>,
     pub(super) manner: Option<Manner>,
     pub(super) shows_setup: bool,
+    pub(super) has_left: bool,
+    pub(super) was_recovered: bool,
     release: Release,
 }
 
@@ -60,6 +61,8 @@ impl<'a> Cluster<'a> {
             refused: &situation.refused,
             manner: situation.manner,
             shows_setup: situation.shows_setup,
+            has_left: situation.has_left,
+            was_recovered: situation.was_recovered,
             release: Release::new(situation.system, situation.version.as_deref()),
         }
     }
@@ -75,6 +78,11 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn affected(&self) -> Vec<&'a Member> {
         self.those(|member| member.affected)
+    }
+
+    /// Returns the voters that are down, or have bad data.
+    pub(super) fn lost(&self) -> Vec<&'a Member> {
+        self.those(|member| member.is_voter && matches!(member.health, Health::Down | Health::BadData))
     }
 
     /// Returns the affected servers that aren't back.
@@ -109,7 +117,7 @@ impl<'a> Cluster<'a> {
     /// Returns the folder that holds a server's data.
     pub(super) fn data(&self, member: &Member) -> Word {
         match &self.host {
-            Host::K3s { folder, .. } => folder.plus("/db"),
+            Host::K3s { folder } => folder.plus("/db"),
             _ => folder(member, "data-dir").unwrap_or_else(|| Word::own("DATA_DIR")),
         }
     }
@@ -118,12 +126,12 @@ impl<'a> Cluster<'a> {
 fn host(members: &[Member]) -> Host {
     let k3s = members.iter().find_map(|member| {
         let folder = Word::new(setting(member, "data-dir")?.split_once("/server/db/etcd")?.0)?.plus("/server");
-        Some(Host::K3s { program: Word::own(if folder.raw().contains("rke2") { "rke2" } else { "k3s" }), folder })
+        Some(Host::K3s { folder })
     });
 
     // A line of k3s itself shows the program, but not its folder.
     let is_k3s = members.iter().any(|member| member.settings.contains_key("k3s"));
-    let k3s = k3s.or(is_k3s.then(|| Host::K3s { program: Word::own("k3s"), folder: Word::own("DATA_DIR/server") }));
+    let k3s = k3s.or(is_k3s.then(|| Host::K3s { folder: Word::own("DATA_DIR/server") }));
 
     let mut values = members.iter().flat_map(|member| member.settings.values());
     let is_kubeadm = values.any(|value| value.contains("/etc/kubernetes/pki/etcd/"));
@@ -150,12 +158,6 @@ pub(super) fn wal(member: &Member) -> Option<Word> {
 pub(super) fn host_name(member: &Member) -> Option<Word> {
     let address = member.address.as_ref().filter(|address| address.parse::<SocketAddr>().is_err())?;
     Word::new(address.rsplit_once(':')?.0)
-}
-
-/// Returns a member that the operator has to choose.
-pub(super) fn placeholder(name: &str) -> Member {
-    let (name, settings) = (name.to_owned(), BTreeMap::new());
-    Member { name, id: None, address: None, settings, health: Health::Unknown, affected: false }
 }
 
 pub(super) fn has(members: &[&Member], member: &Member) -> bool {

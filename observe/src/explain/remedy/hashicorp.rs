@@ -1,26 +1,19 @@
-//! The procedures of programs with HashiCorp's library, from their guides to outage recovery.
+//! The remedies that only programs with HashiCorp's library need: for their gossip, their addresses and their IDs.
 
-use serde_json::json;
-
-use super::cluster::{Cluster, name, names};
-use super::manual;
-use super::plan::{Plan, Procedure};
-use super::recovery::{self, Program};
-use super::shell::{Command, Word, sh};
+use super::cluster::{Cluster, names};
+use super::plan::Plan;
+use super::referral;
+use super::shell::sh;
 use crate::explain::model::fault::{Fault, Manner, Member};
 use crate::explain::model::system::System;
 
-/// The commands, files and settings of one program.
+/// The commands and settings of one program.
 #[derive(Clone, Copy)]
 pub(super) struct Tool {
-    state: &'static str,
-    list: &'static str,
-    /// Removes the member `{}`.
-    remove: &'static str,
-    /// The folder of Raft, inside the data folder.
-    raft: &'static str,
+    /// Lists the members.
+    pub(super) list: &'static str,
     /// The place of a server's ID.
-    id: &'static str,
+    pub(super) id: &'static str,
     /// The setting with the address for other servers.
     advertise: &'static str,
 }
@@ -28,37 +21,21 @@ pub(super) struct Tool {
 pub(super) fn tool(system: System) -> Option<Tool> {
     Some(match system {
         System::Consul => Tool {
-            state: "consul info",
             list: "consul operator raft list-peers -stale",
-            remove: "consul operator raft remove-peer -id={}",
-            raft: "/raft",
             id: "the setting node_id, or else the file node-id of the data folder",
             advertise: "advertise_addr",
         },
         System::Nomad => Tool {
-            state: "nomad agent-info",
             list: "nomad operator raft list-peers -stale",
-            remove: "nomad operator raft remove-peer -peer-id={}",
-            raft: "/server/raft",
             id: "the file server/node-id of the data folder",
             advertise: "advertise.rpc",
         },
         System::Vault => Tool {
-            state: "vault status",
             list: "vault operator raft list-peers",
-            remove: "vault operator raft remove-peer {}",
-            raft: "/raft",
             id: "the setting node_id, or else the file node-id of the data folder",
             advertise: "cluster_addr",
         },
-        System::Rqlite => Tool {
-            state: "curl HTTP_URL/status",
-            list: "curl HTTP_URL/nodes",
-            remove: "curl -XDELETE HTTP_URL/remove -d {}",
-            raft: "/raft",
-            id: "the flag -node-id",
-            advertise: "-raft-adv-addr",
-        },
+        System::Rqlite => Tool { list: "curl HTTP_URL/nodes", id: "the flag -node-id", advertise: "-raft-adv-addr" },
         System::Etcd | System::HashiCorp => return None,
     })
 }
@@ -66,94 +43,6 @@ pub(super) fn tool(system: System) -> Option<Tool> {
 /// Whether the servers find each other by gossip, which has its own list of addresses.
 pub(super) fn has_gossip(cluster: &Cluster<'_>) -> bool {
     matches!(cluster.system, System::Consul | System::Nomad)
-}
-
-impl Program for Tool {
-    fn state(&self, _: &Cluster<'_>, _: &Member) -> Command {
-        sh(self.state, &[])
-    }
-
-    fn members(&self, _: &Cluster<'_>, _: Option<&Member>) -> Vec<Command> {
-        vec![sh(self.list, &[])]
-    }
-
-    fn remove(&self, plan: &mut Plan<'_>, member: &Member, _: Option<&Member>) {
-        let mut id = Word::or(member.id.as_deref(), "NODE_ID");
-        if plan.cluster.system == System::Rqlite {
-            id = Word::or(Some(&json!({ "id": id.raw() }).to_string()), "ID_AS_JSON");
-        }
-
-        let text = format!("Remove {} from the cluster, if the list has it. Ask a server that runs.", name(member));
-        let loses = format!("the vote of {}, until it joins again", name(member));
-        plan.risk(Procedure::Replace, &[member], text, [sh(self.remove, &[&id])], loses);
-    }
-
-    fn aside(&self, cluster: &Cluster<'_>, member: &Member) -> Vec<Command> {
-        let data = cluster.data(member);
-        let (raft, old) = (data.plus(self.raft), data.plus(".old"));
-        vec![match cluster.system {
-            System::Vault => sh("mkdir {} && mv {} {} {}", &[&old, &raft, &data.plus("/vault.db"), &old]),
-            System::Rqlite => sh("mkdir {} && mv {}/* {}", &[&old, &data, &old]),
-            _ => sh("mkdir {} && mv {} {}", &[&old, &raft, &old]),
-        }]
-    }
-
-    fn join(&self, plan: &mut Plan<'_>, member: &Member, _: &[Option<&Member>]) {
-        match plan.cluster.system {
-            System::Vault => {
-                plan.start(&[member], "", "Don't initialize it.");
-                let action = "join the cluster, unless retry_join does it.";
-                plan.on(&[member], action, &["vault operator raft join LEADER_API_URL"]);
-                plan.unseal(&[member]);
-            }
-            System::Rqlite => {
-                let note = "That is the leader's address of Raft, and before rqlite 8 its HTTP_URL.";
-                plan.start(&[member], " with -join=LEADER_ADDRESS", note);
-            }
-            _ => {
-                plan.start(&[member], "", "Its bootstrap_expect must not be 1.");
-                join_gossip(plan, member);
-            }
-        }
-    }
-}
-
-impl Tool {
-    /// Starts a stopped member as a cluster of one, with its own data.
-    pub(super) fn force(&self, plan: &mut Plan<'_>, member: &Member) {
-        let peers = Word::or(Some(&json!([peer(member)]).to_string()), "PEERS_JSON");
-
-        let mut text = format!("On {}, write a new list of members.", name(member));
-        if peers.raw().contains("ADDRESS_OF_") {
-            text += " An address is the host with the port of Raft, and not the port for clients.";
-        }
-        if peers.raw().contains("ID_OF_") {
-            text += &format!(" A server's ID is in {}.", self.id);
-        }
-        let write = sh("echo {} > {}", &[&peers, &plan.cluster.data(member).plus(self.raft).plus("/peers.json")]);
-        let loses = format!("the writes that never reached {}. Writes that weren't committed can appear", name(member));
-        plan.risk(Procedure::Force, &[member], text, [write], loses);
-
-        plan.resume(&[member], "");
-        recovery::show_members(plan, Some(member), "Wait until the cluster has a leader.");
-    }
-}
-
-/// Returns a member's entry in peers.json. The word for a missing value has the member's name in it.
-fn peer(member: &Member) -> serde_json::Value {
-    let known_or = |value: Option<&str>, missing: &str| {
-        let word = value.and_then(Word::new).unwrap_or_else(|| Word::label(&format!("{missing}_OF_{}", member.name)));
-        word.raw().replace('"', "?")
-    };
-
-    let (id, address) = (known_or(member.id.as_deref(), "ID"), known_or(member.address.as_deref(), "ADDRESS"));
-    json!({ "id": id, "address": address, "non_voter": false })
-}
-
-fn join_gossip(plan: &mut Plan<'_>, member: &Member) {
-    let join =
-        if plan.cluster.system == System::Consul { "consul join OTHER_HOST" } else { "nomad server join OTHER_HOST" };
-    plan.on(&[member], "join the other servers, unless retry_join does it.", &[join]);
 }
 
 /// Adds the steps for servers that the gossip of Consul or Nomad refuses. Their data is intact.
@@ -220,12 +109,14 @@ fn register(plan: &mut Plan<'_>, tool: Tool, moved: &[&Member]) {
     if moved.is_empty() {
         // The logs don't show which entries are wrong.
     } else if has_majority && !has_gossip(cluster) {
-        recovery::replace(plan, moved);
+        // Only a server that joins anew gets a new address in the list.
+        plan.copy(moved);
+        referral::replacement(plan, moved);
     } else if has_majority || cluster.serves {
         plan.restart(moved, "", "Take one server at a time.");
-        recovery::show_members(plan, None, "Check that the list of members shows the right addresses.");
+        plan.run(&[], "Check that the list of members shows the right addresses.", [sh(tool.list, &[])]);
     } else {
-        manual::refer_to_advise(plan);
-        plan.say("A new cluster needs the new addresses, so correct them in the list of members first.");
+        plan.add(referral::last_resort(plan.cluster, &[]));
+        plan.say("A new cluster needs the new addresses, so use them in the steps of advise or the manual.");
     }
 }

@@ -126,5 +126,5 @@ pub(super) fn certificate(plan: &mut Plan<'_>, failure: Failure) {
     }
 
     plan.say("Restart each server that got a new file or setting, one at a time.");
-    plan.unseal(&affected);
+    plan.unseal(&affected, "");
 }

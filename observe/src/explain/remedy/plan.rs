@@ -1,94 +1,44 @@
 //! The builder of a remedy.
 //!
-//! Only [`Plan::risk`] adds a step that removes or forces something. It copies the servers' data first, and makes
-//! [`Plan::finish`] put a check before all steps except the start of stopped servers. So no remedy can forget either.
-//!
-//! A plan that changes data or members is printed only if the input shows the voters and the program. Otherwise,
-//! [`Plan::finish`] replaces it with one check and the name of the maker's manual.
+//! Only [`Plan::risk`] adds a step that removes or forces something. It copies the servers' data first, so no remedy
+//! can forget the copy.
 
 use std::collections::BTreeSet;
 
-use super::cluster::{Cluster, Host, folder, name, names, wal};
+use super::check::Check;
+use super::cluster::{Cluster, Host, folder, names, wal};
 use super::shell::{Command, Word, sh};
-use super::{check, manual, tried};
 use crate::explain::model::fault::{Health, Member};
 use crate::explain::model::step::Step;
 use crate::explain::model::system::System;
-use crate::explain::model::words::list;
 
-/// A procedure that removes or forces something.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Procedure {
-    /// A server leaves its data behind, and joins again.
-    Replace,
-    /// A server forms a new cluster from its own data.
-    Force,
-    /// etcd drops the old revisions of its keys.
-    Compact,
-}
+/// The log that shows a recovery can be missing, or older than the recovery.
+const UNLESS_RECOVERED: &str = "Stop here if the cluster has since been recovered by force or from a snapshot: the old \
+                                data would form a second cluster.";
 
 pub(super) struct Plan<'a> {
     pub(super) cluster: &'a Cluster<'a>,
     steps: Vec<Step>,
-    /// The number of steps that come before the check.
-    before_check: usize,
-    /// The procedure whose check the plan needs.
-    check: Option<Procedure>,
     /// The servers that these steps have stopped, and not started again.
     stopped: BTreeSet<String>,
     copied: BTreeSet<String>,
-    /// The procedure of each step with a loss.
-    procedures: Vec<Procedure>,
-    /// The servers on which these steps are taken.
-    at_risk: BTreeSet<String>,
-    /// Whether the input shows too little for the change of data or members that this fault needs.
-    is_withheld: bool,
 }
 
 impl<'a> Plan<'a> {
     pub(super) fn new(cluster: &'a Cluster<'a>) -> Self {
-        let [stopped, copied, at_risk] = Default::default();
-        let (steps, procedures) = (Vec::new(), Vec::new());
-        Self { cluster, steps, before_check: 0, check: None, stopped, copied, procedures, at_risk, is_withheld: false }
+        Self { cluster, steps: Vec::new(), stopped: BTreeSet::new(), copied: BTreeSet::new() }
     }
 
-    pub(super) fn finish(mut self) -> Vec<Step> {
-        if self.is_withheld {
-            self.steps.truncate(self.before_check);
-            self.steps.extend(manual::steps(self.cluster));
-            return self.steps;
-        }
-
-        if let Some(procedure) = self.check {
-            let check = check::before(procedure, self.cluster, &list(&self.at_risk));
-            self.run(&[], check.text, check.commands);
-            self.steps[self.before_check..].rotate_right(1);
-        }
-
-        let untried = !tried::was_carried_out(self.cluster, &self.procedures);
-        self.steps.into_iter().map(|step| Step { untried, ..step }).collect()
+    pub(super) fn finish(self) -> Vec<Step> {
+        self.steps
     }
 
-    /// Gives up the plan, because the input shows too little for it.
-    pub(super) fn withhold(&mut self) {
-        self.is_withheld = true;
+    pub(super) fn add(&mut self, step: Step) {
+        self.steps.push(step);
     }
 
-    /// Puts the check after the steps so far. They must be harmless even if the diagnosis is wrong.
-    pub(super) fn check_from_here(&mut self) {
-        self.before_check = self.steps.len();
-    }
-
-    /// Asks for the check of this procedure, unless the plan already has a check.
-    pub(super) fn require_check(&mut self, procedure: Procedure) {
-        self.check.get_or_insert(procedure);
-    }
-
-    /// Announces a step that changes data or members.
-    pub(super) fn require_setup(&mut self) {
-        // Nobody can follow steps that use one name for two servers.
-        let names = BTreeSet::from_iter(self.cluster.members.iter().map(|member| &member.name));
-        self.is_withheld |= !self.cluster.shows_setup || names.len() < self.cluster.members.len();
+    pub(super) fn check(&mut self, check: Check) {
+        self.run(&[], check.text, check.commands);
     }
 
     /// Adds a harmless step for no particular server.
@@ -118,16 +68,11 @@ impl<'a> Plan<'a> {
     /// Adds a step that removes or forces something, after the copy of the servers' data.
     pub(super) fn risk(
         &mut self,
-        procedure: Procedure,
         on: &[&Member],
         text: impl Into<String>,
         commands: impl IntoIterator<Item = Command>,
         loses: impl Into<String>,
     ) {
-        self.require_setup();
-        self.require_check(procedure);
-        self.procedures.push(procedure);
-        self.at_risk.extend(on.iter().map(|member| name(member)));
         self.copy(on);
 
         self.run(on, text, commands);
@@ -149,11 +94,6 @@ impl<'a> Plan<'a> {
         if !members.is_empty() {
             self.run(&members, format!("Stop {}. {how}{why}", names(&members)), []);
         }
-    }
-
-    /// Returns the servers that these steps have stopped, and not started again.
-    pub(super) fn stopped(&self) -> Vec<&'a Member> {
-        self.cluster.those(|member| self.stopped.contains(&member.name))
     }
 
     /// Stops servers and copies their data, unless earlier steps did.
@@ -181,14 +121,23 @@ impl<'a> Plan<'a> {
 
     /// Starts servers that have data. Vault starts sealed.
     pub(super) fn resume(&mut self, members: &[&Member], note: &str) {
-        self.start(members, "", note);
-        self.unseal(members);
+        self.start(members, "", format!("{note} {}", self.condition(members)).trim_start());
+        self.unseal(members, "");
     }
 
     /// Restarts servers that have data.
     pub(super) fn restart(&mut self, members: &[&Member], with: &str, note: &str) {
         self.run(members, format!("Restart {}{with}. {note}", names(members)), []);
-        self.unseal(members);
+        self.unseal(members, "");
+    }
+
+    /// Returns the condition under which servers may vote again with their data, if they can make a majority.
+    pub(super) fn condition(&self, members: &[&Member]) -> &'static str {
+        let cluster = self.cluster;
+        let is_alone = cluster.settings.voters == Some(1);
+        let makes_majority = !cluster.serves || 2 * members.len() > cluster.size();
+
+        if makes_majority && !is_alone { UNLESS_RECOVERED } else { "" }
     }
 
     /// Starts those of the servers that are down.
@@ -199,10 +148,10 @@ impl<'a> Plan<'a> {
         }
     }
 
-    pub(super) fn unseal(&mut self, members: &[&Member]) {
+    pub(super) fn unseal(&mut self, members: &[&Member], note: &str) {
         if self.cluster.system == System::Vault {
-            let action = "unseal Vault, unless it unseals itself. Repeat the command for each key.";
-            self.on(members, action, &["vault operator unseal"]);
+            let action = format!("unseal Vault, unless it unseals itself. Repeat the command for each key. {note}");
+            self.on(members, &action, &["vault operator unseal"]);
         }
     }
 
@@ -210,7 +159,11 @@ impl<'a> Plan<'a> {
     pub(super) fn restart_all(&mut self, with: &str, note: &str) {
         let unseal = if self.cluster.system == System::Vault { ", and unseal each" } else { "" };
         let order = if self.cluster.settings.voters == Some(1) { "" } else { ", one at a time" };
-        self.say(format!("Restart all servers with {with}{order}{unseal}. {note}"));
+
+        // Servers from before a recovery must stay off.
+        let all =
+            if self.cluster.was_recovered { names(&self.cluster.those(|_| true)) } else { "all servers".to_owned() };
+        self.say(format!("Restart {all} with {with}{order}{unseal}. {note}"));
     }
 }
 

@@ -1,10 +1,15 @@
-//! The remedies for a caller that has a list of members, and no logs.
+//! The remedies of `raftarium advise`, which has a list of members instead of logs. Only these change the members.
+
+mod etcd;
+mod hashicorp;
 
 use std::collections::BTreeMap;
 
+use super::check;
 use super::cluster::{Cluster, name};
+use super::hashicorp::tool;
 use super::plan::Plan;
-use super::{etcd, hashicorp, recovery};
+use super::shell::{Command, sh};
 use crate::explain::model::fault::{Fault, Health, Member, Situation};
 use crate::explain::model::step::Step;
 use crate::explain::model::system::System;
@@ -83,8 +88,9 @@ pub fn recover(software: Software, survivors: &[Survivor]) -> Vec<Step> {
 fn rebuild(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
     let all = cluster.those(|_| true);
-    let (Some(program), Some((&kept, others))) = (recovery::program(cluster), all.split_first()) else { return };
+    let Some((&kept, others)) = all.split_first() else { return };
 
+    plan.check(check::outage(cluster));
     plan.say("Keep all other servers off. With their old data, they can form a second cluster.");
     if !others.is_empty() {
         plan.say(format!(
@@ -95,12 +101,28 @@ fn rebuild(plan: &mut Plan<'_>) {
     }
     plan.copy(&all);
 
-    match hashicorp::tool(cluster.system) {
-        Some(tool) => tool.force(plan, kept),
-        None => etcd::force(plan, kept),
-    }
-    recovery::join(plan, &*program, others, vec![Some(kept)]);
+    let list = match tool(cluster.system) {
+        Some(tool) => {
+            hashicorp::rebuild(plan, tool, kept, others);
+            vec![sh(tool.list, &[])]
+        }
+        None => {
+            etcd::rebuild(plan, kept, others);
+            super::etcd::members(cluster, Some(kept)).into()
+        }
+    };
+
+    let text =
+        "Check that the cluster has your data and its servers, which can take a minute. Keep the copies until then.";
+    plan.run(&[kept], text, list);
     plan.say("Add each further server as a new member, with an empty data folder.");
+}
+
+/// Adds the step that moves a stopped member's data aside.
+fn move_aside(plan: &mut Plan<'_>, member: &Member, command: Command) {
+    let name = name(member);
+    let loses = format!("the old data of {name}. It gets the cluster's data when it joins");
+    plan.risk(&[member], format!("On {name}, move the old data aside."), [command], loses);
 }
 
 /// Returns the steps against a fault in the data of etcd. The commands ask the first server.
@@ -121,7 +143,12 @@ pub fn repair(fault: DataFault, servers: &[Survivor]) -> Vec<Step> {
     let situation = Situation::new(System::Etcd, servers.iter().map(member).collect());
     match fault {
         DataFault::Full => super::steps(&Fault::Quota, &situation),
-        DataFault::Differs => super::steps(&Fault::Damaged, &Situation { is_corrupt: true, ..situation }),
+        DataFault::Differs => {
+            let cluster = Cluster::new(&Fault::Damaged, &situation);
+            let mut plan = Plan::new(&cluster);
+            etcd::corruption(&mut plan);
+            plan.finish()
+        }
     }
 }
 
@@ -132,5 +159,5 @@ fn member(survivor: &Survivor) -> Member {
         ("advertise-client-urls", survivor.client_url.clone()),
     ]);
     let (id, address) = (Some(survivor.id.clone()), Some(survivor.address.clone()));
-    Member { name: survivor.name.clone(), id, address, settings, health: Health::Runs, affected: false }
+    Member { name: survivor.name.clone(), id, address, settings, health: Health::Runs, is_voter: true, affected: false }
 }

@@ -102,6 +102,7 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
             'b' => Health::BadData,
             _ => Health::Unknown,
         },
+        is_voter: true,
         affected: state.is_uppercase(),
     };
     Situation {
@@ -130,6 +131,7 @@ fn states(letters: &str, count: usize) -> Vec<String> {
 
 const FORCES: [&str; 4] = ["--cluster-reset", "/peers.json", "snapshot restore", "/db/load"];
 const REMOVES: [&str; 4] = ["member remove", "remove-peer", "delete node", "-XDELETE"];
+const ADDS: [&str; 4] = ["member add", " join ", "-join", "mv "];
 const CHANGES: [&str; 3] = ["member add", "member update", "alarm disarm"];
 /// Commands that change nothing, and work without a leader.
 const LOOKS: [&str; 7] = ["endpoint status", "hashkv", "alarm list", "info", "vault status", "/status", " members"];
@@ -251,8 +253,9 @@ fn check_laws(states: &[String], every: usize) {
                     let steps = steps(fault, &situation);
                     assert_laws(fault, &situation, &steps);
 
-                    let rebuilds = |line: &String| FORCES.iter().any(|word| line.contains(word));
-                    assert!(!steps.iter().flat_map(|step| &step.commands).any(rebuilds), "{}", text(&steps));
+                    let mut changes = FORCES.iter().chain(&REMOVES).chain(&ADDS);
+                    let commands = String::from_iter(steps.iter().flat_map(|step| step.commands.clone()));
+                    assert!(!changes.any(|word| commands.contains(word)), "{}", text(&steps));
                 }
             }
         }
@@ -316,7 +319,7 @@ fn the_text_of_a_log_never_becomes_a_command() {
         for states in ["B", "Brr", "BBr", "RRR"] {
             let mut situation = situation(install, states);
             for member in &mut situation.members {
-                member.name += value;
+                member.name.insert_str(0, value);
                 (member.id, member.address) = (Some(value.to_string()), Some(format!("{value}:1")));
                 member.settings.values_mut().for_each(|old| *old = format!("{value}{old}"));
                 member.settings.insert("wal-dir", value.to_string());
@@ -366,28 +369,26 @@ fn remedies_follow_the_version_and_the_settings() {
     // The fault, the cluster, a text that the remedy has, and one that it lacks.
     let cases = [
         (Fault::Damaged, etcd("3.5.16", "B"), "no server with intact data", "member remove"),
-        (Fault::Damaged, etcd("3.5.16", "rBr"), "--endpoints=http://10.0.0.1:2379 member remove b1", "force"),
-        (Fault::Damaged, etcd("3.5.16", "dBr"), "already runs. Check the fault of b", "force"),
-        (Fault::Damaged, etcd("3.5.16", "dBB"), "Start a.", "Stop"),
-        (Fault::Forgot, etcd("3.5.16", "dBr"), "Stop b. Start a.", "force"),
-        (Fault::Forgot, etcd("3.5.16", "dBB"), "Stop b and c. Start a.", "member remove"),
-        (Fault::Damaged, etcd("3.5.16", "BBr"), "raftarium advise, and name the lost servers", "member remove"),
+        (Fault::Damaged, etcd("3.5.16", "rBr"), "advise --voters a,b,c --down b --for etcd", "member remove"),
+        (Fault::Damaged, etcd("3.5.16", "dBr"), "a second cluster. Check the fault of b", "member add"),
+        (Fault::Damaged, etcd("3.5.16", "dBB"), "Start a.", "Stop a"),
+        (Fault::Forgot, etcd("3.5.16", "dBr"), "/data.copy`. Start a.", "member add"),
+        (Fault::Forgot, etcd("3.5.16", "dBB"), "Stop b and c. On b and c, copy", "member remove"),
+        (Fault::Damaged, etcd("3.5.16", "BBr"), "--voters a,b,c --down a,b --for etcd", "member remove"),
         (Fault::EmptyMajority, etcd("3.5.16", "BBr"), "Stop a and b. The real data is on c", "member remove"),
-        (Fault::Forced, etcd("3.5.16", "Bdd"), "Stop a. The real data is on b and c", "restore"),
+        (Fault::Forced, etcd("3.5.16", "Bdd"), "If not, stop a", "Start"),
         (Fault::Damaged, with("wal-dir", "/wal/", "rBr"), "cp -a /wal/. /wal.copy", "//wal"),
         (Fault::Damaged, with("advertise-client-urls", "https://a:1", "rBr"), "--cacert=CA_FILE", "kubernetes"),
-        (Fault::Damaged, situation(INSTALLS[5], "BBr"), "manual of k3s", "that advise plans"),
-        (Fault::Damaged, situation(INSTALLS[3], "BBr"), "--bump-revision", "You lose"),
+        (Fault::Damaged, situation(INSTALLS[5], "BBr"), "manual of k3s", "advise"),
+        (Fault::Damaged, situation(INSTALLS[3], "BBr"), "--for etcd", "--bump-revision"),
         (Fault::Damaged, situation(INSTALLS[7], "BBr"), "raftarium advise", "remove-peer"),
-        (Fault::Removed, Situation { serves: true, ..etcd("3.5.16", "rD") }, "member add b", "member remove"),
         (Fault::OtherCluster, etcd("3.5.16", "B"), "show too little", "restore"),
         (Fault::OtherCluster, etcd("3.5.16", "Brr"), "Check that your real data is on b and c", "restore"),
-        (Fault::Removed, etcd("3.5.16", "Brr"), "no server ran with --force-new-cluster", "restore"),
         (Fault::LocalAddress, Situation { serves: true, ..etcd("3.5.16", "RRR") }, "member update a1", "CLIENT_URL"),
         (Fault::Down, etcd("3.5.16", "rBB"), "Find out why b and c stopped", "Start"),
         (Fault::Down, etcd("3.5.16", "rUU"), "should run but doesn't answer", "You lose"),
         (Fault::Down, etcd("3.5.16", "rRD"), "Start b and c. Use the same data folder", "You lose"),
-        (Fault::Down, Situation { serves: true, ..etcd("3.5.16", "rUU") }, "Check that all servers run", "Start"),
+        (Fault::Down, Situation { serves: true, ..etcd("3.5.16", "rUU") }, "Check that all members run", "Start"),
         (Fault::Moved, Situation { serves: true, ..situation(INSTALLS[7], "RRR") }, "unseal Vault", "You lose"),
         (Fault::Sealed, situation(INSTALLS[7], "DDr"), "On a and b, unseal", "peers.json"),
         (Fault::Quota, with("quota-backend-bytes", "1000", "Rrr"), "--quota-backend-bytes=2000", "You lose"),
@@ -417,10 +418,10 @@ fn remedies_have_the_files_and_commands_of_their_program() {
         (Fault::Moved, situation(vault, "RRR"), "raftarium advise", "You lose"),
         (Fault::Moved, Situation { has_twin: true, ..situation(consul, "R") }, "Rename a", "advertise"),
         (Fault::Damaged, situation(nomad, "BBB"), "the manual of Nomad", "You lose"),
-        (Fault::Damaged, situation(k3s, "Brr"), "--token=TOKEN", "member add"),
+        (Fault::Damaged, situation(k3s, "Brr"), "To replace a, follow the manual of k3s", "advise"),
         (Fault::Damaged, situation(INSTALLS[10], "Brr"), "the manual of the program", "You lose"),
         (Fault::Certificate(Failure::OtherName), refused, "On 192.0.2.9, where", "On a,"),
-        (Fault::BadSetting, Situation { serves: true, ..situation(vault, "R") }, "Start a. Skip", "You lose"),
+        (Fault::BadSetting, Situation { serves: true, ..situation(vault, "R") }, "Start a. Skip", "second cluster"),
         (Fault::Misnamed, situation(consul, "RRR"), "the old ID again", "name server"),
         (Fault::NameResolution, situation(vault, "rUu"), "an absent pod has no name", "You lose"),
     ];
@@ -431,31 +432,63 @@ fn remedies_have_the_files_and_commands_of_their_program() {
 }
 
 #[test]
-fn an_unknown_setup_gets_one_check_and_the_manual() {
-    for (install, states) in INSTALLS.iter().flat_map(|install| ["Brr", "BBrrr"].map(|states| (*install, states))) {
-        let steps = steps(&Fault::Damaged, &Situation { shows_setup: false, ..situation(install, states) });
+fn a_damaged_member_is_copied_and_then_left_to_advise_or_the_manual() {
+    for (install, states) in INSTALLS.iter().flat_map(|install| ["Brr", "BBr"].map(|states| (*install, states))) {
+        let steps = steps(&Fault::Damaged, &situation(install, states));
+        let copy = steps.iter().position(|step| step.commands.concat().contains("cp -a"));
+        let last = steps.last().expect("a step").to_string();
 
-        let [check, manual] = &steps[..] else { panic!("{}", text(&steps)) };
-        assert!(check.commands.iter().all(|line| LOOKS.iter().any(|look| line.contains(look))), "{check}");
-        assert!(manual.commands.is_empty() && manual.text.contains("the manual of"), "{manual}");
+        let has_advice = !matches!(install.0, System::Rqlite | System::HashiCorp) && !install.2.contains("rancher");
+        let way = if has_advice { "raftarium advise --voters a,b,c --down a" } else { "the manual of" };
+        assert!(copy.is_some() && last.contains(way), "{}", text(&steps));
     }
 }
 
 #[test]
-fn servers_with_the_same_name_lose_nothing() {
-    let mut situation = situation(ETCD, "Brr");
-    situation.members[1].name = "a".to_owned();
-    assert!(remedy(Fault::Damaged, &situation).contains("show too little"));
+fn advise_gets_only_names_that_it_reads_as_meant() {
+    // The name of the second server, the number of voters, and the command's options.
+    for (name, voters, options) in [
+        ("my b", Some(3), "--voters 'a,my b,c' --down a "),
+        ("a", Some(3), "--voters ALL_VOTERS --down a "),
+        ("b,d", Some(3), "--voters ALL_VOTERS --down a "),
+        ("b", Some(5), "--voters ALL_VOTERS --down a "),
+        ("b", None, "--voters ALL_VOTERS --down a "),
+    ] {
+        let mut situation = situation(ETCD, "Brr");
+        (situation.members[1].name, situation.settings.voters) = (name.to_owned(), voters);
+
+        let remedy = remedy(Fault::Damaged, &situation);
+        assert!(remedy.contains(options), "{remedy}");
+    }
+}
+
+#[test]
+fn a_fault_of_servers_that_have_left_gets_no_command() {
+    for (install, fault) in INSTALLS.iter().flat_map(|install| FAULTS.iter().map(|fault| (*install, fault))) {
+        if *fault == Fault::OtherCluster && matches!(install.0, System::Consul | System::Nomad) {
+            continue;
+        }
+        let steps = steps(fault, &Situation { has_left: true, ..situation(install, "rr") });
+        assert!(steps[0].text.contains("enough voters") && steps.iter().all(|step| step.commands.is_empty()));
+    }
+}
+
+#[test]
+fn each_remedy_after_a_recovery_begins_by_keeping_the_old_servers_off() {
+    for (install, fault) in INSTALLS.iter().flat_map(|install| FAULTS.iter().map(|fault| (*install, fault))) {
+        let steps = steps(fault, &Situation { was_recovered: true, ..situation(install, "Dr") });
+        assert!(steps[0].text.contains(" off") && !text(&steps).contains("Restart all servers with"), "{fault:?}");
+    }
 }
 
 #[test]
 fn a_remedy_that_we_have_never_carried_out_says_so() {
     // The fault, the installation, and whether its remedy is untried.
     for (fault, install, is_untried) in [
-        (Fault::Damaged, ETCD, false),
-        (Fault::Damaged, INSTALLS[5], true),
-        (Fault::Damaged, INSTALLS[7], false),
-        (Fault::Damaged, INSTALLS[9], true),
+        (Fault::Down, ETCD, false),
+        (Fault::Down, INSTALLS[5], true),
+        (Fault::Down, INSTALLS[7], false),
+        (Fault::Down, INSTALLS[9], true),
         (Fault::NoBuffers, INSTALLS[7], true),
     ] {
         let steps = steps(&fault, &situation(install, "Brr"));
@@ -483,29 +516,7 @@ fn a_list_of_members_gets_the_plan_for_a_new_cluster() {
 }
 
 #[test]
-fn a_plan_that_finds_no_leader_names_advise_and_settles_each_stopped_server() {
-    // The fault, the installation, and the words of the check for a leader.
-    for (fault, install, words) in [
-        (Fault::Damaged, ETCD, "If it has none, stop here."),
-        (Fault::LocalAddress, INSTALLS[7], "If it has none, start and unseal a again, and stop here."),
-        (Fault::Removed, ETCD, "If it has none, start a again, and stop here."),
-        (Fault::Forgot, ETCD, "If it has none, keep a off"),
-    ] {
-        let states = if fault == Fault::LocalAddress { "Rrr" } else { "Brr" };
-        let steps = steps(&fault, &situation(install, states));
-        let exit = steps.iter().position(|step| step.text.contains(words));
-        let exit = exit.unwrap_or_else(|| panic!("{words}\n{}", text(&steps)));
-        assert!(steps[exit].text.contains("raftarium advise"), "{}", text(&steps));
-
-        let mut after_stop = steps.iter().skip_while(|step| !step.text.starts_with("Stop "));
-        assert!(!after_stop.any(|step| step.text.contains(", stop here")), "{}", text(&steps));
-    }
-}
-
-#[test]
 fn a_server_with_damaged_data_counts_as_lost() {
-    for states in ["Brr", "BBr"] {
-        let remedy = remedy(Fault::Damaged, &situation(ETCD, states));
-        assert!(remedy.contains("has damaged data or can't start counts as lost"), "{remedy}");
-    }
+    let remedy = remedy(Fault::Damaged, &situation(ETCD, "BBr"));
+    assert!(remedy.contains("--down a,b "), "{remedy}");
 }

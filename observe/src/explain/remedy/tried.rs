@@ -4,39 +4,29 @@
 //! a remedy, or to their order, run its case again or take it out of this list.
 
 use super::cluster::{Cluster, Host};
-use super::plan::Procedure;
 use crate::explain::model::answer::Code;
 use crate::explain::model::fault::{Fault, Manner};
+use crate::explain::model::step::Step;
 use crate::explain::model::system::System;
 
-/// Whether we have carried out the remedy that has these procedures.
-pub(super) fn was_carried_out(cluster: &Cluster<'_>, procedures: &[Procedure]) -> bool {
-    match procedures {
-        _ if cluster.fault.code() == Code::NoFault => true,
-        // No kubelet and no k3s have ever taken part.
-        _ if cluster.host != Host::Plain => false,
-        [] => has_advice(cluster),
-        _ => procedures.iter().all(|procedure| has_procedure(cluster, *procedure)),
-    }
-}
-
-fn has_procedure(cluster: &Cluster<'_>, procedure: Procedure) -> bool {
-    match cluster.system {
-        System::Etcd => matches!(procedure, Procedure::Replace | Procedure::Force),
-        System::Consul | System::Vault | System::Nomad => true,
-        System::Rqlite | System::HashiCorp => false,
-    }
-}
-
-fn has_advice(cluster: &Cluster<'_>) -> bool {
+/// Whether we have carried out these steps against the cluster's fault.
+pub(super) fn was_carried_out(cluster: &Cluster<'_>, steps: &[Step]) -> bool {
     match (cluster.system, cluster.fault, cluster.manner) {
-        (System::Etcd, ..) => true,
+        // These steps have nothing to carry out.
+        _ if cluster.fault.code() == Code::NoFault || cluster.has_left => true,
+        // No kubelet and no k3s have ever taken part, and no history was compacted.
+        _ if cluster.host != Host::Plain || steps.iter().any(|step| step.loses.is_some()) => false,
         (System::Rqlite | System::HashiCorp, ..) => false,
+        (System::Consul | System::Nomad, Fault::OtherCluster, _) => true,
+        (System::Consul, Fault::Damaged, _) => false,
+        (_, Fault::Damaged | Fault::Forgot, _) => !cluster.is_corrupt && !cluster.has_twin,
+        (_, Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster, _) => false,
+        (System::Etcd, ..) => true,
         (_, Fault::Down, Some(Manner::NeverJoined)) => false,
         (_, Fault::Down | Fault::PortTaken | Fault::BadSetting, _) => true,
         (_, Fault::Sealed | Fault::TooManySealed, None) => true,
-        (System::Consul | System::Nomad, Fault::Forgot | Fault::OtherCluster, _) => true,
         (System::Vault | System::Nomad, Fault::Moved, Some(Manner::OtherId)) => true,
+        (System::Vault, Fault::Moved, None) => true,
         _ => false,
     }
 }

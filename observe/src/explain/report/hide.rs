@@ -136,6 +136,7 @@ impl Report {
         self.quotes_mut().for_each(|quote| change(&mut quote.text));
         self.warnings.iter_mut().for_each(|warning| warning.hide(change));
         self.files.iter_mut().for_each(|file| file.hide(change));
+        self.last_resort.iter_mut().for_each(|step| step.hide(change));
 
         for incident in &mut self.incidents {
             change(&mut incident.headline);

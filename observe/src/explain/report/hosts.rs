@@ -13,6 +13,7 @@ const BEFORE_NAME: &[&str] = &[
     "EventMemberJoin: ",
     "EventMemberFailed: ",
     "EventMemberLeave: ",
+    "EventMemberLeave (forced): ",
     "EventMemberUpdate: ",
     "EventMemberReap: ",
     "Push/Pull with ",

@@ -6,7 +6,8 @@
 
 use crate::explain::diagnose::warnings::Warning;
 use crate::explain::model::answer::Code;
-use crate::explain::model::incident::{Effect, Incident};
+use crate::explain::model::incident::{Diagnosis, Incident};
+use crate::explain::model::step::Step;
 use crate::explain::model::words::{count, list};
 use crate::explain::read::Reading;
 use crate::explain::read::line::Level;
@@ -73,15 +74,14 @@ impl Report {
         let suspects = self.suspects().take(layout.warnings).map(warnings::item);
         text += &section("Not explained", suspects);
         text += &self.other_causes();
-        let plan = self.plan(layout);
-        text += &plan;
+        text += &self.plan(layout);
         text += &next_looks(&self.collect_next[..layout.looks.min(self.collect_next.len())]);
         text += &section("Also in these logs", self.other_incidents().into_iter().take(layout.incidents).map(one_line));
 
         if layout.has_chart && self.cause.code != Code::NoFault && self.explained_incident().is_some() {
             text += &chart::text(self);
         }
-        text + &self.rest(layout, &plan)
+        text + &self.unplanned_last_resort(layout) + &self.rest(layout)
     }
 
     /// Returns the unexplained lines that can matter more than the cause: panics, or all lines if it is unknown.
@@ -100,15 +100,20 @@ impl Report {
         [second, rival, doubt].iter().flatten().map(|text| paragraph(text)).collect()
     }
 
-    /// Returns the first remedy, or its start. The title and the last line both tell if steps are missing.
-    fn plan(&self, layout: Layout) -> String {
-        let faults = self.causes().iter().filter(|cause| self.needs_steps(cause));
-        let total: usize = faults.clone().map(|cause| cause.steps.len()).sum();
-        let Some(remedy) = faults.map(|cause| &cause.steps).find(|steps| !steps.is_empty()) else {
-            return String::new();
-        };
+    fn faults(&self) -> impl Iterator<Item = &Diagnosis> {
+        self.causes().iter().filter(|cause| self.needs_steps(cause))
+    }
 
-        let shown = &remedy[..layout.steps.min(remedy.len())];
+    /// Returns the steps on the screen: the first remedy, or its start.
+    fn shown_steps(&self, layout: Layout) -> &[Step] {
+        let remedy = self.faults().map(|cause| &cause.steps[..]).find(|steps| !steps.is_empty()).unwrap_or_default();
+        &remedy[..layout.steps.min(remedy.len())]
+    }
+
+    /// Returns these steps under a title. The title and the last line both tell if steps are missing.
+    fn plan(&self, layout: Layout) -> String {
+        let total: usize = self.faults().map(|cause| cause.steps.len()).sum();
+        let shown = self.shown_steps(layout);
         if shown.len() == total {
             return section("What to do", [steps::text(shown)]);
         }
@@ -117,9 +122,14 @@ impl Report {
         section("What to do first", [steps::text(shown), more])
     }
 
-    /// Counts the input that was left out, and the parts that only the full text has. If the logs end without a leader,
-    /// it also names `advise`, unless the `plan` on the screen already does.
-    fn rest(&self, layout: Layout, plan: &str) -> String {
+    /// Returns the way to a new cluster, unless the steps on the screen have it.
+    fn unplanned_last_resort(&self, layout: Layout) -> String {
+        let is_planned = self.shown_steps(layout).iter().any(|step| step.is_last_resort);
+        self.last_resort.as_ref().filter(|_| !is_planned).map(steps::aside).unwrap_or_default()
+    }
+
+    /// Counts the input that was left out, and the parts that only the full text has.
+    fn rest(&self, layout: Layout) -> String {
         let against = self.causes().first().map_or(0, |cause| cause.against.len());
         let unexplained = self.warnings.iter().filter(|group| !group.explained).count();
         let parts = [
@@ -136,11 +146,8 @@ impl Report {
 
         let parts = list(parts.iter().flatten());
         let more = (!parts.is_empty()).then(|| format!("--all also shows {parts}."));
-        let lacks_leader = self.incidents.iter().any(|one| one.effect == Effect::NoLeader && one.to.is_none());
-        let advise = (lacks_leader && !plan.contains("advise"))
-            .then(|| "If no leader returns, give the list of members to raftarium advise.".to_owned());
 
-        let sentences = Vec::from_iter([advise, self.left_out(), more].into_iter().flatten());
+        let sentences = Vec::from_iter([self.left_out(), more].into_iter().flatten());
         if sentences.is_empty() { String::new() } else { paragraph(&sentences.join(" ")) }
     }
 }

@@ -28,6 +28,12 @@ pub fn text(steps: &[Step]) -> String {
     text
 }
 
+/// Returns a step as a paragraph of its own.
+pub(super) fn aside(step: &Step) -> String {
+    let commands = String::from_iter(step.commands.iter().map(|command| format!("  {command}\n")));
+    format!("\n{}{commands}", wrapped(&step.text, ""))
+}
+
 fn caveat(steps: &[Step]) -> Option<&'static str> {
     steps.iter().any(|step| step.untried).then_some(Step::UNTRIED)
 }

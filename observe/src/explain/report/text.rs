@@ -39,6 +39,8 @@ impl Report {
         if let Some(rival) = self.explained_incident().and_then(|main| main.rival.as_ref()) {
             text += &paragraph(&format!("Also possible: {} To decide, look at {}.", rival.text, rival.decides));
         }
+        let is_planned = self.causes().iter().flat_map(|cause| &cause.steps).any(|step| step.is_last_resort);
+        text.extend(self.last_resort.as_ref().filter(|_| !is_planned).map(steps::aside));
         text += &next_looks(&self.collect_next);
         text += &section("Also in these logs", self.other_incidents().into_iter().map(summary));
         text += &warnings::text(&self.warnings);

@@ -76,8 +76,13 @@ impl Aliases {
         // Serf knows only the host.
         let own = writers().filter_map(|writer| writer.id.as_ref());
         let addresses = BTreeSet::from_iter(members.iter().map(|member| member.address).chain(own));
+        let mut on_host: BTreeMap<&str, Vec<&Name>> = BTreeMap::new();
+        for address in addresses.into_iter().filter(|address| address.contains(':')) {
+            on_host.entry(host(address)).or_default().push(address);
+        }
+
         for Claim { name, address } in called {
-            let mut here = addresses.iter().filter(|known| known.contains(':') && host(known) == &**address);
+            let mut here = on_host.get(&**address).into_iter().flatten();
             match (here.next(), here.next()) {
                 (None, _) if is_local(address) && !address.contains(':') => {}
                 (whole, None) => aliases.join(name, whole.unwrap_or(&address)),

@@ -1,11 +1,9 @@
 //! The whole cluster as the logs show it: its servers, their leaders and their settings.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::explain::model::fact::Fact;
 use crate::explain::model::incident::Settings;
-use crate::explain::model::meaning::Meaning;
-use crate::explain::model::names::is_id;
 use crate::explain::model::record::Record;
 use crate::explain::model::release::{Occasion, Release};
 use crate::explain::model::server::ServerId;
@@ -13,6 +11,7 @@ use crate::explain::model::system::System;
 use crate::explain::model::timing::Timing;
 use crate::explain::timeline::clocks::Clocks;
 use crate::explain::timeline::leadership::History;
+use crate::explain::timeline::members::Members;
 use crate::explain::timeline::servers::{Server, Servers};
 use crate::explain::timeline::sizes::Sizes;
 use crate::explain::timeline::states::State;
@@ -38,8 +37,7 @@ pub(crate) struct Cluster {
     election: Option<Duration>,
     /// The lines about members, in order of time. Each address is there once, with its last line.
     pub(crate) membership: Vec<Record>,
-    /// The servers that the cluster has removed for good, with the time of the removal.
-    removals: BTreeMap<ServerId, Moment>,
+    pub(crate) members: Members,
     sizes: Sizes,
 }
 
@@ -53,10 +51,17 @@ impl Cluster {
         let clocks = Clocks::align(&mut servers);
         crashes::date(&mut servers, &clocks, &timing);
 
+        // A server that leaves loses its leader before it ends. That doesn't show that the cluster has none.
+        let (mut history, members) = (History::new(&servers, &clocks), Members::new(&servers, system));
+        let has_ended = |server: ServerId| history.phases[server].last().is_none_or(|last| last.state == State::Down);
+        if servers.iter().all(|(id, server)| !server.has_log || (!members.has(id) && has_ended(id))) {
+            history.gaps.retain(|gap| gap.to.is_some());
+        }
+
         Self {
-            history: History::new(&servers, &clocks),
+            history,
             membership: membership(&servers),
-            removals: removals(&servers),
+            members,
             sizes: Sizes::new(&servers),
             span: servers.span(),
             release: Release::new(system, version(&servers)),
@@ -72,32 +77,17 @@ impl Cluster {
     pub(crate) fn voters(&self, at: Moment) -> Option<usize> {
         // After a failed election, a server has asked all others for votes, so the logs name every voter.
         let names_all = self.history.leaders.last().is_none_or(|last| last.to < self.span.end);
-        self.sizes.voters(at, names_all.then(|| self.servers.count()))
+        self.sizes.voters(at, names_all.then(|| self.named_members(at)))
     }
 
-    /// Whether the cluster had removed this server by this time, and never added it again.
-    pub(crate) fn has_removed(&self, server: ServerId, at: Moment) -> bool {
-        self.removals.get(&server).is_some_and(|removal| *removal <= at)
+    /// Returns the number of servers that the logs name, without those that had left at this time.
+    pub(crate) fn named_members(&self, at: Moment) -> usize {
+        self.servers.count().saturating_sub(self.members.gone(Span::at(at)).len()).max(1)
     }
 
-    /// Whether the last list of voters has this server. Without a list, any server can be a voter.
-    pub(crate) fn lists(&self, server: ServerId) -> bool {
-        let mut lists = self.membership.iter().rev();
-        let voters = lists.find_map(|line| if let Fact::Voters(voters) = &line.fact { Some(voters) } else { None });
-
-        voters.is_none_or(|voters| voters.iter().any(|voter| self.servers.find(voter) == Some(server)))
-    }
-
-    /// Returns the members that have no log. A removed server is no member.
+    /// Returns the members that have no log.
     pub(crate) fn missing_logs(&self) -> impl Iterator<Item = &Server> {
-        let removed = BTreeSet::from_iter(self.membership.iter().filter_map(|line| match &line.fact {
-            Fact::Removed(id) => self.servers.find(id),
-            _ => None,
-        }));
-        self.servers
-            .iter()
-            .filter(move |(id, server)| !server.has_log && !removed.contains(id))
-            .map(|(_, server)| server)
+        self.servers.iter().filter(|(id, server)| !server.has_log && self.members.has(*id)).map(|(_, server)| server)
     }
 
     /// Whether a leader has stood still until it stepped down with this line. HashiCorp's leaders first warn of each
@@ -167,39 +157,12 @@ fn membership(servers: &Servers) -> Vec<Record> {
     let is_wanted = |record: &&Record| match &record.fact {
         Fact::Member { id, address } => seen.insert((Some(id.clone()), address.clone())),
         Fact::Seen(host) => seen.insert((None, host.clone())),
-        fact => matches!(fact, Fact::Voters(_) | Fact::Removed(_) | Fact::Left(_)),
+        fact => matches!(fact, Fact::Voters(_) | Fact::Removed(_)),
     };
 
     let mut kept: Vec<Record> = all.into_iter().rev().filter(is_wanted).cloned().collect();
     kept.reverse();
     kept
-}
-
-/// Finds the removed servers. A forced server removes all others, but they are still the real cluster.
-fn removals(servers: &Servers) -> BTreeMap<ServerId, Moment> {
-    if servers.records().any(|line| line.fact == Fact::Forced) {
-        return BTreeMap::new();
-    }
-
-    // etcd repeats old removals at each start, so the first line counts.
-    let mut ids: BTreeMap<&str, Moment> = BTreeMap::new();
-    for line in servers.records() {
-        if let Fact::Removed(id) = &line.fact {
-            ids.entry(id).and_modify(|first| *first = line.at.min(*first)).or_insert(line.at);
-        }
-    }
-
-    servers.iter().filter_map(|(place, server)| Some((place, removal(server, &ids)?))).collect()
-}
-
-/// Returns when a server lost the last of its IDs, or else was told of its removal and never worked again.
-fn removal(server: &Server, removed_ids: &BTreeMap<&str, Moment>) -> Option<Moment> {
-    let ids = server.names.iter().filter(|name| is_id(name));
-    let times: Option<Vec<Moment>> = ids.map(|id| removed_ids.get(&**id).copied()).collect();
-
-    let last_lines = server.records.iter().rev().take_while(|line| !matches!(line.fact, Fact::Healthy | Fact::Leads));
-    let told = last_lines.filter(|line| line.fact == Fact::Says(Meaning::Removed)).last();
-    times.into_iter().flatten().max().or(told.map(|line| line.at))
 }
 
 /// Returns the election timeout, if a line names it or lets it be measured.

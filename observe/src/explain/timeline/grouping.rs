@@ -49,6 +49,10 @@ impl Servers {
 
         servers.add_mentioned(&aliases);
         servers.all.iter_mut().for_each(|server| server.label = label(server, only_file.as_deref()));
+
+        for (name, server) in &servers.index {
+            servers.hosts.entry(host(name).to_owned()).or_default().insert(*server);
+        }
         servers
     }
 
@@ -94,10 +98,12 @@ impl Servers {
         let mentioned = Vec::from_iter(self.records().flat_map(|record| peers(&record.fact)).cloned());
         self.place_by_banner(mentioned.iter().chain(aliases.parents.values()), aliases);
 
+        let logs = self.all.len();
         for name in mentioned.into_iter().filter(|name| is_name(name)) {
             // `rqlite-2.internal:4002` is the address of `rqlite-2`.
             let word = name.split(['.', ':']).next().unwrap_or_default();
-            let by_file = || self.ids().find(|id| self.all[*id].names.is_empty() && self.all[*id].label == word);
+            let by_file =
+                || self.ids().take(logs).find(|id| self.all[*id].names.is_empty() && self.all[*id].label == word);
             let by_word = || {
                 word.starts_with(char::is_alphabetic).then(|| self.find(&aliases.root(&word.into())).or_else(by_file))
             };
@@ -199,6 +205,7 @@ fn peers(fact: &Fact) -> &[Name] {
         | Fact::Denied { peer, .. }
         | Fact::Unreachable { peer, .. }
         | Fact::Reachable(peer)
+        | Fact::Shuns(peer)
         | Fact::NewerTerm { peer, .. }
         | Fact::Follows { leader: peer, .. }
         | Fact::Member { id: peer, .. } => std::slice::from_ref(peer),

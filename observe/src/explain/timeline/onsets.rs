@@ -127,15 +127,20 @@ impl Onset<'_> {
     fn widened(&self, start: Start) -> Start {
         let Cluster { clocks, history, .. } = self.cluster;
         let Some((to, next)) = self.to.and_then(|to| Some((to, history.before(to)?))) else { return start };
-        if clocks.correction(self.last.leader) == clocks.correction(next.leader) {
-            return start;
-        }
+        let error = |server: ServerId| {
+            if clocks.correction(server) == clocks.correction(next.leader) {
+                return Duration::ZERO;
+            }
+            clocks.bound(server, next.leader).unwrap_or(to - start.best)
+        };
 
-        let error = clocks.bound(self.last.leader, next.leader).unwrap_or(to - start.best);
+        // The first witness shows by when the gap had begun, so its clock limits the shortest length, too.
+        let witness = self.witnesses().min_by_key(|record| record.at).map_or(self.last.leader, |record| record.server);
+        let delay = error(self.last.leader).max(error(witness));
         Start {
-            earliest: start.earliest - error,
+            earliest: start.earliest - error(self.last.leader),
             best: start.best,
-            latest: (start.latest + error).min(to).max(start.latest),
+            latest: (start.latest + delay).min(to).max(start.latest),
         }
     }
 

@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::explain::model::fact::{Fact, Name};
+use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::{Event, Record};
 use crate::explain::model::server::{ServerId, by_server};
+use crate::explain::model::timing::ROUNDING;
 use crate::explain::read::warnings::Warnings;
 use crate::explain::timeline::aliases::host;
 use crate::moment::{Duration, Moment, Span};
@@ -59,6 +61,8 @@ impl Server {
 pub(crate) struct Servers {
     pub(crate) all: Vec<Server>,
     pub(super) index: BTreeMap<Name, ServerId>,
+    /// The servers on each host.
+    pub(super) hosts: BTreeMap<String, BTreeSet<ServerId>>,
 }
 
 impl Servers {
@@ -101,10 +105,17 @@ impl Servers {
 
     /// Returns the only server on the host of this address.
     pub(crate) fn at_host(&self, address: &str) -> Option<ServerId> {
-        let wanted = host(address);
-        let here: BTreeSet<ServerId> =
-            self.index.iter().filter(|(name, _)| host(name) == wanted).map(|(_, place)| *place).collect();
+        let here = self.hosts.get(host(address))?;
         here.first().copied().filter(|_| here.len() == 1)
+    }
+
+    /// Whether the writer of this line has begun a new cluster from its old data, and didn't fail at once.
+    pub(crate) fn has_recovered(&self, line: &Record) -> bool {
+        let fails = || {
+            let next = self.all[line.server].between(line.at, line.at + ROUNDING);
+            next.iter().any(|later| later.has(Phrase::FailedRecovery))
+        };
+        matches!(line.fact, Fact::Forced | Fact::Restored) && !fails()
     }
 
     /// Returns the server with this name.

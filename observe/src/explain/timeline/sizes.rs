@@ -5,7 +5,7 @@ use crate::explain::timeline::servers::Servers;
 use crate::moment::{Duration, MICROSECOND, Moment};
 
 /// For this long after a start, lists are too short: the server repeats old ones, or is listed without a vote.
-const REPLAY: Duration = Duration::seconds(3);
+pub(super) const REPLAY: Duration = Duration::seconds(3);
 /// The lists within this time are one record.
 const ONE_LIST: Duration = Duration::seconds(1);
 /// A larger majority comes from a damaged line.
@@ -45,7 +45,7 @@ impl Sizes {
             lists.insert(0, Size { at: first.at - MICROSECOND, count: first.count + removals });
         }
 
-        if servers.records().all(|record| record.fact != Fact::Forced) {
+        if servers.records().all(|record| !matches!(record.fact, Fact::Forced | Fact::Restored)) {
             lists.dedup_by(|later, earlier| later.count < earlier.count && follows_start(servers, later.at));
         }
         Self { lists, majorities }

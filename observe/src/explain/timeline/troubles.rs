@@ -172,9 +172,10 @@ fn episodes(cluster: &Cluster, outages: &[Trouble]) -> Vec<Trouble> {
 
 /// Returns the start of the last stops, if more than half of the servers were told to stop and are still down.
 fn shutdown(cluster: &Cluster) -> Option<Moment> {
-    let down = cluster.servers.ids().filter(|server| cluster.last_state(*server) == Some(State::Down));
+    let members = cluster.servers.ids().filter(|server| cluster.members.has(*server));
+    let down = members.filter(|server| cluster.last_state(*server) == Some(State::Down));
     let stops = Vec::from_iter(down.filter_map(|server| final_stop(&cluster.servers.all[server])));
-    if 2 * stops.len() <= cluster.servers.count() {
+    if 2 * stops.len() <= cluster.named_members(Moment::MAX) {
         return None;
     }
 
@@ -226,7 +227,7 @@ fn is_odd(fact: &Fact) -> bool {
         }
         Fact::SlowDisk(_) | Fact::Late(_) | Fact::NoContact { .. } | Fact::Lost { .. } | Fact::NoLeader => true,
         Fact::Unreachable { .. } | Fact::OtherCluster(_) | Fact::NotHere(_) | Fact::Unlisted { .. } => true,
-        Fact::SlowApply(_) => true,
+        Fact::SlowApply(_) | Fact::Shuns(_) => true,
         Fact::Refuses { why, .. } => why.is_certificate(),
         Fact::Role { role: Role::Candidate, .. } | Fact::Empty | Fact::Twin(_) => true,
         _ => false,

@@ -3,7 +3,7 @@
 //! Evidence: a crash, a new start without a stop, or refused connections. This is no cause, but it tells the operator
 //! where to look.
 //!
-//! Counter-evidence: the server has left the cluster, or it came back without an outage.
+//! Counter-evidence: the server has left the cluster on purpose, or it came back without an outage.
 
 use crate::explain::diagnose::absence::{self, Absence, Away};
 use crate::explain::diagnose::candidate::{Candidate, Proof};
@@ -30,7 +30,7 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 }
 
 fn finding(case: &Case<'_>, absence: &Absence<'_>) -> Option<String> {
-    let stays_away = absence.to.is_none() && !case.has_left(absence.server);
+    let stays_away = absence.to.is_none() && !case.is_planned_departure(absence.server);
 
     Some(match absence.away {
         Away::Crashed => format!("ended with an error whose cause isn't known here: “{}”", message(&absence.own?.text)),

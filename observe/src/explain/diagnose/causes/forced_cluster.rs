@@ -10,22 +10,16 @@ use crate::explain::diagnose::case::{Case, first, last};
 use crate::explain::model::fact::Fact;
 use crate::explain::model::fault::Fault;
 use crate::explain::model::meaning::Meaning;
-use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::system::System;
-use crate::explain::model::timing::ROUNDING;
 use crate::moment::{Duration, Span};
 
 /// An operator needs at least this long to answer an outage with a recovery.
 const REACTION: Duration = Duration::seconds(10);
 
 pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let fails = |line: &Record| {
-        let next = case.server(line.server).between(line.at, line.at + ROUNDING);
-        next.iter().any(|later| later.has(Phrase::FailedRecovery))
-    };
     let mut lines = case.find(|fact| *fact == Fact::Forced);
-    lines.retain(|line| !fails(line));
+    lines.retain(|line| case.cluster.servers.has_recovered(line));
     let (&forced, servers) = (lines.first()?, writers(&lines));
 
     let goes_on = |line: &&Record| {

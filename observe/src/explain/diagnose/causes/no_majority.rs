@@ -51,7 +51,7 @@ fn lost<'c, 'a>(case: &'c Case<'a>) -> Option<Vec<&'c Absence<'a>>> {
         lost.retain(is_still_away);
     }
     if !case.is_outage() {
-        lost.retain(|absence| case.is_member(absence.server));
+        lost.retain(|absence| case.cluster.members.has_voter(absence.server));
     }
     let from = lost.iter().map(|absence| absence.from).max().filter(|_| lost.len() >= case.too_many())?;
     if case.is_outage() {
@@ -166,8 +166,8 @@ fn sentence(case: &Case<'_>, lost: &[&Absence<'_>]) -> String {
         if case.is_outage() { case.trouble.to.is_some() } else { lost.iter().any(|absence| absence.to.is_some()) };
     let verb = if is_over { past } else { present };
 
-    let mut text = if voters < case.logs() || lost.iter().any(|absence| !case.is_member(absence.server)) {
-        // The cluster has removed some of its servers.
+    let has_shrunk = case.knows_voters() && case.voters() < case.logs().max(count);
+    let mut text = if has_shrunk {
         format!("{names} {verb}, so the cluster had no majority of its remaining voters.")
     } else {
         format!("{count} of {voters} servers {verb}: {names}. A leader needs {} of {voters}.", voters / 2 + 1)

@@ -14,13 +14,13 @@ use crate::explain::model::record::Record;
 use crate::explain::model::words::length;
 
 pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    // The autopilot also removes a server that has died.
-    let has_died =
-        |absence: &Absence<'_>| absence.is_down() && absence.away != Away::Stopped && !case.has_left(absence.server);
+    let has_died = |absence: &Absence<'_>| {
+        absence.is_down() && absence.away != Away::Stopped && !case.is_planned_departure(absence.server)
+    };
     let is_over =
         |absence: &Absence<'_>| absence.to.is_some() || !(case.is_member(absence.server) || has_died(absence));
-    let ends_alone =
-        case.is_last() && case.cluster.servers.ids().any(|id| case.cluster.ends_alone(id) && case.is_member(id));
+    let ends_alone = case.is_last()
+        && case.cluster.servers.ids().any(|id| case.cluster.ends_alone(id) && case.cluster.members.has_voter(id));
     if case.is_outage() || ends_alone || !case.absent.iter().all(is_over) {
         return None;
     }

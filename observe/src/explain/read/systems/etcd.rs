@@ -68,6 +68,9 @@ fn raft(text: &str, facts: &mut Facts) -> bool {
         facts.writer = Some(me.into());
         let voters: Vec<Name> = peers.split(',').filter(|id| !id.is_empty()).map(Name::from).collect();
         if !voters.is_empty() {
+            // A founded cluster lists no peers until its first snapshot, which comes long after the first term.
+            let is_restored = term == "1" && !text.contains("applied: 0,");
+            facts.facts.extend(is_restored.then_some(Fact::Restored));
             facts.add(Fact::Voters(voters));
         }
         facts.add(Fact::Role { role: Role::Follower, term: number(term) });
@@ -187,15 +190,20 @@ fn of_server(says: &str) -> Option<Vec<Fact>> {
         return Some(vec![Fact::HandsOver]);
     }
     if let Some([voters]) = scan(says, "switched to configuration voters=({})") {
-        // Here, the ids are decimal.
-        let voters: Vec<Name> =
-            voters.split(' ').filter_map(|id| Some(format!("{:x}", id.parse::<u64>().ok()?).into())).collect();
-        return Some(if voters.is_empty() { Vec::new() } else { vec![Fact::Voters(voters)] });
+        let learners = scan(says, "{} learners=({})").map(|[_, learners]| decimal_ids(learners)).unwrap_or_default();
+        let voters = decimal_ids(voters);
+        let members = [&voters[..], &learners].concat();
+        return Some(if voters.is_empty() { Vec::new() } else { vec![Fact::Voters(voters), Fact::Members(members)] });
     }
     if says.starts_with("switched to configuration") {
-        return Some(vec![Fact::Voters(vec![])]);
+        return Some(vec![Fact::Voters(vec![]), Fact::Members(vec![])]);
     }
     says.starts_with("has received ").then(Vec::new)
+}
+
+/// Reads the IDs of a configuration. All other lines have them in hexadecimal.
+fn decimal_ids(list: &str) -> Vec<Name> {
+    list.split(' ').filter_map(|id| Some(format!("{:x}", id.parse::<u64>().ok()?).into())).collect()
 }
 
 /// The connections between servers.
@@ -398,6 +406,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     }
     if let Some([id, addresses]) = scan(text, "added member {} [{}]").or_else(|| scan(text, "updated member {} [{}]")) {
         facts.add(Fact::Member { id: id.into(), address: address(addresses) });
+        facts.facts.extend(text.starts_with("added").then(|| Fact::Added(id.into())));
         return true;
     }
     if text == "added member" || text == "updated member" {
@@ -407,6 +416,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         {
             facts.add(Fact::Member { id, address: address(&addresses) });
         }
+        facts.facts.extend(field("added-peer-id").map(Fact::Added));
         return true;
     }
     if let Some([id]) = scan(text, "removed member {} from cluster") {
@@ -415,6 +425,19 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     }
     if text == "removed member" {
         facts.facts.extend(field("removed-remote-peer-id").map(Fact::Removed));
+        return true;
+    }
+    if let Some([id]) = scan(text, "rejected the stream from peer {} since it was removed")
+        .or_else(|| scan(text, "reject message from removed member {}"))
+    {
+        facts.add(Fact::Shuns(id.into()));
+        return true;
+    }
+    if matches!(
+        text,
+        "rejected stream from remote peer because it was removed" | "rejected Raft message from removed member"
+    ) {
+        facts.facts.extend(field("remote-peer-id-from").or_else(|| field("removed-member-id")).map(Fact::Shuns));
         return true;
     }
     // A program that can't start closes its server, too.

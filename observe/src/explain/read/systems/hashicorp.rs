@@ -255,11 +255,11 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
             }
         }
         let list = line.field("servers").map(Cow::into_owned).unwrap_or_else(|| text.to_owned());
-        facts.configuration(&list);
         // JSON has the number of the command.
         if matches!(line.field("command").as_deref(), Some("RemoveServer" | "3")) {
             facts.facts.extend(line.field("server-id").map(|id| Fact::Dropped(Name::from(&*id))));
         }
+        facts.configuration(&list);
         // A server that joins isn't a voter yet, and doesn't log the later lists.
         if text.starts_with("initial") && list.contains("Nonvoter") {
             facts.facts.retain(|fact| !matches!(fact, Fact::Voters(_)));
@@ -269,7 +269,7 @@ fn replication(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     // Consul and Nomad log their first list of voters only here.
     if text.starts_with("found expected number of peers, attempting bootstrap") {
         let peers = line.field("peers").map(|peers| Vec::from_iter(peers.split(',').map(Name::from)));
-        facts.facts.extend(peers.map(Fact::Voters));
+        facts.facts.extend(peers.into_iter().flat_map(|peers| [Fact::Voters(peers.clone()), Fact::Members(peers)]));
         return true;
     }
     if text.starts_with("pipelining replication") {
@@ -294,6 +294,12 @@ fn rqlite(text: &str, facts: &mut Facts) -> bool {
         facts.add(Fact::Role { role: Role::Leader, term: None });
     } else if let Some([names]) = scan(text, "node {} is now Leader") {
         facts.facts.extend(names.split(" at ").next().map(|id| Fact::Follows { leader: id.into(), term: None }));
+    } else if let Some([id]) =
+        scan(text, "node {} removed successfully").or_else(|| scan(text, "successfully reaped voting node {}"))
+    {
+        facts.add(Fact::Dropped(id.into()));
+    } else if let Some([id, address]) = scan(text, "node with ID {}, at {}, joined successfully") {
+        facts.facts.extend([Fact::Member { id: id.into(), address: address.into() }, Fact::Added(id.into())]);
     } else if text.starts_with("leader is now unknown") {
         facts.add(Fact::Lost { leader: None });
     } else {
@@ -344,7 +350,7 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
     let serf = text.strip_prefix("serf: ").unwrap_or(text);
     // The small first letter comes from `small_start`.
     let serf = serf.strip_prefix("eventMember").map_or(Cow::from(serf), |rest| format!("EventMember{rest}").into());
-    if let Some([host]) = scan(&serf, "EventMemberLeave: {}") {
+    if let Some([host]) = scan(&serf, "EventMemberLeave: {}").or_else(|| scan(&serf, "EventMemberLeave (forced): {}")) {
         facts.facts.extend(host.split(' ').map(|name| Fact::Left(name.into())));
         return true;
     }
@@ -438,16 +444,21 @@ impl Facts {
 
     /// `[{Suffrage:Voter ID:a Address:10.0.0.1:8300} …]`
     fn configuration(&mut self, list: &str) {
-        let mut voters = Vec::new();
+        let (mut voters, mut members) = (Vec::new(), Vec::new());
         for part in list.split('{').skip(1) {
             let Some([suffrage, id, address]) = scan(part, "Suffrage:{} ID:{} Address:{}}") else { continue };
             self.add(Fact::Member { id: id.into(), address: address.into() });
+            members.push(Name::from(id));
             if suffrage == "Voter" {
                 voters.push(Name::from(id));
             }
         }
         if !voters.is_empty() {
             self.add(Fact::Voters(voters));
+        }
+        // A line can be cut off.
+        if list.contains("}]") {
+            self.add(Fact::Members(members));
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use super::values::{etcdctl, flags};
 use crate::explain::model::fault::Member;
-use crate::explain::remedy::check;
 use crate::explain::remedy::cluster::setting;
-use crate::explain::remedy::plan::{Plan, Procedure};
+use crate::explain::remedy::plan::Plan;
 use crate::explain::remedy::shell::Word;
+use crate::explain::remedy::{check, referral};
 
 /// The largest quota that etcd recommends.
 const LARGEST_QUOTA: u64 = 8 << 30;
@@ -27,13 +27,15 @@ pub(in crate::explain::remedy) fn quota(plan: &mut Plan<'_>) {
 
     let quotas = cluster.members.iter().filter_map(|member| setting(member, "quota-backend-bytes")?.parse().ok());
     let quota: Option<u64> = quotas.filter(|quota| *quota > 0).max();
+    plan.check(check::alarm(cluster));
+    plan.wake(&intact);
+
     if quota >= Some(LARGEST_QUOTA) && !intact.is_empty() {
-        plan.wake(&intact);
+        if !cluster.shows_setup {
+            return referral::unknown_setup(plan);
+        }
         compact(plan, &intact);
     } else {
-        let check = check::alarm(cluster);
-        plan.run(&[], check.text, check.commands);
-        plan.wake(&intact);
         plan.run(
             &[],
             "Read the size of the database. The quota must grow well above it, and fit on the disk.",
@@ -58,7 +60,7 @@ fn compact(plan: &mut Plan<'_>, intact: &[&Member]) {
     plan.run(first, "When it answers again, read the current revision.", [status]);
     let compaction = ctl(first[0], " --command-timeout=5m compaction --physical REVISION");
     let loses = "all older revisions of the keys. Their current values stay";
-    plan.risk(Procedure::Compact, first, "Compact the history.", [compaction], loses);
+    plan.risk(first, "Compact the history.", [compaction], loses);
 
     let defragment = intact.iter().map(|member| ctl(member, " --command-timeout=5m defrag"));
     plan.run(&[], "Defragment each server. It doesn't answer meanwhile.", defragment);

@@ -25,7 +25,7 @@ pub(in crate::explain::remedy) fn etcdctl(cluster: &Cluster<'_>, via: Option<&Me
         Host::Plain => ["CA_FILE", "CERT_FILE", "KEY_FILE"].map(Word::own),
         Host::Kubeadm => ["ca.crt", "healthcheck-client.crt", "healthcheck-client.key"]
             .map(|file| Word::own("/etc/kubernetes/pki/etcd/").plus(file)),
-        Host::K3s { folder, .. } => {
+        Host::K3s { folder } => {
             ["server-ca.crt", "client.crt", "client.key"].map(|file| folder.plus("/tls/etcd/").plus(file))
         }
     };
@@ -37,14 +37,8 @@ fn uses_tls(cluster: &Cluster<'_>) -> bool {
     cluster.host != Host::Plain || values.any(|value| value.contains("https://"))
 }
 
-/// A member of another cluster has another id there than in the list of this one.
-pub(super) fn id(cluster: &Cluster<'_>, member: &Member) -> Word {
-    let is_listed = |id: &&str| *cluster.fault != Fault::OtherCluster && id.chars().all(|c| c.is_ascii_hexdigit());
-    Word::or(member.id.as_deref().filter(is_listed), "MEMBER_ID")
-}
-
-pub(super) fn own_name(member: &Member) -> Word {
-    Word::or(setting(member, "name"), "NAME")
+pub(super) fn id(member: &Member) -> Word {
+    Word::or(member.id.as_deref().filter(|id| id.chars().all(|c| c.is_ascii_hexdigit())), "MEMBER_ID")
 }
 
 /// Returns the URL at which a member is registered. The settings of any server tell its scheme.
@@ -77,12 +71,12 @@ fn known_url(cluster: &Cluster<'_>, member: &Member) -> Option<Word> {
     advertised.into_iter().chain(url("listen-peer-urls")).find(is_new)
 }
 
-pub(super) fn peer_url(cluster: &Cluster<'_>, member: &Member) -> Word {
+pub(in crate::explain::remedy) fn peer_url(cluster: &Cluster<'_>, member: &Member) -> Word {
     known_url(cluster, member).unwrap_or_else(|| Word::own("PEER_URL"))
 }
 
 /// Returns a member's part of `--initial-cluster`, which repeats the name for each URL.
-pub(super) fn entry(cluster: &Cluster<'_>, member: &Member) -> Option<String> {
+pub(in crate::explain::remedy) fn entry(cluster: &Cluster<'_>, member: &Member) -> Option<String> {
     let (name, urls) = (setting(member, "name")?, known_url(cluster, member)?);
     Some(urls.raw().split(',').map(|url| format!("{name}={url}")).collect::<Vec<_>>().join(","))
 }
