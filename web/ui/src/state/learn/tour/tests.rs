@@ -227,14 +227,23 @@ fn the_next_visit_continues_at_the_same_screen() {
 
 #[test]
 fn each_released_link_and_saved_place_opens_its_screen_or_the_nearest_one() {
-    let released: Value = serde_json::from_str(&released("2d3de3e0/tour.json")).expect("JSON");
+    assert_eq!(open_released_screens("2d3de3e0/tour.json"), 57);
+    assert_eq!(open_released_screens("496930bf/tour.json"), 48);
+}
+
+/// Opens each link and each saved place of a sample. Returns the number of places.
+fn open_released_screens(sample: &str) -> usize {
+    let released: Value = serde_json::from_str(&released(sample)).expect("JSON");
     let plan = json(PLAN);
     let mut reached = Vec::new();
 
     for screen in released.as_array().expect("a list") {
         let text = |field: &str| screen[field].as_str().expect("a text");
         let nearest = plan["replaced"][text("screen")].as_str().unwrap_or(text("screen"));
-        assert_eq!(tour_of(&fixture::tour(text("link"))).screen().name, nearest);
+
+        // The last screen has the address of the whole tour, so that a reader can share it.
+        let linked = if text("link") == "#tour" { "welcome" } else { nearest };
+        assert_eq!(tour_of(&fixture::tour(text("link"))).screen().name, linked);
 
         // The screens of an answer have saved the place of their question.
         let Some(wanted) = Wanted::saved_place(&Progress::read(text("saved"))) else { continue };
@@ -243,7 +252,7 @@ fn each_released_link_and_saved_place_opens_its_screen_or_the_nearest_one() {
             reached.push(wanted.beat);
         }
     }
-    assert_eq!(reached.len(), 57);
+    reached.len()
 }
 
 #[test]
