@@ -60,7 +60,7 @@ const REPAIRS = [
 ];
 /** Steps that change nothing here. */
 const REMARK =
-  /^(Before a removed|Find |Look for |Check |Choose |Then run three|There is nothing|The cluster takes writes|If no majority|If space is free|If the servers have HTTP_PROXY|If \S+ can run at|Next time|Keep all other|Add each further|Only a majority|In Kubernetes|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
+  /^(Find |Look for |Check |Then run three|There is nothing|The cluster takes writes|If space is free|If the servers have HTTP_PROXY|If \S+ can run at|Next time|Only a majority|In Kubernetes|Give the server its own|Set --initial-advertise-peer-urls|On .*, look for other programs)/;
 const PROCESS = /^(Stop|Start|Restart) (.+?)(?: with (--.+?))?(?:, one at a time)?\.(?: |$)/;
 
 const [recording = "", description = ""] = process.argv.slice(2);
@@ -72,8 +72,6 @@ let described = read(description);
 const servers = structuredClone(described.servers);
 /** The output of all commands so far. */
 let printed = "";
-/** The server whose data differ, once the hashes have shown it. */
-let odd = "";
 
 /**
  * @param {string} what
@@ -152,12 +150,10 @@ function fill(line, name) {
   /** @type {Record<string, string | undefined>} */
   const values = {
     CERT_FILE: "/var/lib/pki/peer.crt",
-    CLIENT_URL: Object.entries(servers).find(([other]) => other !== odd)?.[1].client_url,
+    CLIENT_URL: Object.values(servers)[0]?.client_url,
     DATA_DIR: "/var/lib/etcd",
-    INITIAL_CLUSTER: last(/ETCD_INITIAL_CLUSTER="(.*)"/g),
     KEY_FILE: "/var/lib/pki/peer.key",
     MEMBER_ID: last(new RegExp(`^(\\w+), \\w+, ${name}, `, "gm")),
-    NAME: odd,
     OLD_IP: new URL(named(name).client_url).hostname,
     OLD_LISTEN_URL: named(name).peer_url.replace(/\/\/[^:]+/, "//0.0.0.0"),
     OLD_PEER_URL: named(name).peer_url,
@@ -165,7 +161,7 @@ function fill(line, name) {
     QUOTA_BYTES: String(2 ** 31),
     REVISION: last(/"revision":(\d+)/g),
   };
-  return line.replace(/\b([A-Z]+_[A-Z_]+|NAME|REVISION)\b(?!=3)/g, (word) => {
+  return line.replace(/\b([A-Z]+_[A-Z_]+|REVISION)\b(?!=3)/g, (word) => {
     const value = values[word];
     if (!value) throw new Error(`${word} has no value in: ${line}`);
     return value;
@@ -192,15 +188,6 @@ async function repair(/** @type {string} */ text) {
   return faults.length > 0;
 }
 
-/** Returns the server whose hash no other one has. */
-function findOdd() {
-  const hashes = [...printed.matchAll(/^(http\S+), (\d+)/gm)];
-  const url = hashes.find(([, , hash]) => hashes.filter((other) => other[2] === hash).length === 1)?.[1];
-  const found = Object.entries(servers).find(([name, { client_url }]) => url === client_url || url?.includes(name));
-  if (!found) throw new Error("no hash differs");
-  return found[0];
-}
-
 async function carryOut(/** @type {Step} */ step) {
   const repairs = REPAIRS.filter(([advice]) => advice.test(step.text));
   const several = /^On (.+? and \S+), /.exec(step.text)?.[1]?.split(/, | and /);
@@ -208,7 +195,7 @@ async function carryOut(/** @type {Step} */ step) {
     for (const line of step.commands.map((command) => fill(command, name))) {
       // The commands beside advice only look at the machine, and a broken server needn't tell its state.
       const isLook = repairs.length > 0 || line.startsWith("iostat") || step.text.includes("ask each server");
-      const mayRepeat = / (member (add|list|update)|endpoint (health|status))/.test(line);
+      const mayRepeat = / (member (list|update)|endpoint (health|status))/.test(line);
       await until(line, () => succeeds(line, name) || isLook, mayRepeat ? 40 : 0);
     }
   }
@@ -219,9 +206,6 @@ async function carryOut(/** @type {Step} */ step) {
   for (const each of /^(all servers|each server)/.test(who) ? Object.keys(servers) : who.split(/, | and /)) {
     const server = named(each);
     if (verb !== "Start") await stop(server);
-    if (step.text.includes("Take --force-new-cluster out")) {
-      server.arguments = server.arguments.filter((flag) => !flag.startsWith("--force-new-cluster"));
-    }
     const words = flags ? execFileSync("sh", ["-c", `printf '%s\\n' ${fill(flags, each)}`], { encoding: "utf8" }) : "";
     if (verb !== "Stop") start(server, words.split("\n").filter(Boolean));
     if (verb !== "Stop") await sleep(2000);
@@ -244,7 +228,6 @@ for (const cause of causes) {
       for (const server of Object.values(servers)) start(server, []);
       break;
     }
-    if (step.text.startsWith("Choose the server whose hash differs")) odd = findOdd();
-    await carryOut(odd ? { ...step, text: step.text.replaceAll("ODD_SERVER", odd), server: odd } : step);
+    if (!step.text.startsWith("If no majority")) await carryOut(step);
   }
 }

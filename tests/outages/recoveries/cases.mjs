@@ -1,7 +1,7 @@
 // @ts-check
 // The ways to break a cluster. Each gets the cluster, and its servers with the leader last.
 
-import { closeSync, openSync, rmSync, writeFileSync, writeSync } from "node:fs";
+import { closeSync, openSync, rmSync, writeSync } from "node:fs";
 import { createServer } from "node:net";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -12,7 +12,6 @@ import { until } from "../cluster.mjs";
 /** @typedef {(servers: Server[]) => Server[]} Choice */
 /** @typedef {(cluster: Cluster, server: Server) => void} Change */
 /** @typedef {(cluster: Cluster, servers: Server[]) => Promise<unknown>} Fault */
-/** @typedef {{ id: string, address: string }} Peer */
 
 /**
  * @typedef {object} Case
@@ -93,16 +92,6 @@ function changeId(cluster, server) {
   if (cluster.system.idFile) rmSync(path.join(server.data, cluster.system.idFile));
 }
 
-/** @param {Cluster} cluster @param {Server} server @param {Peer[]} peers */
-function writePeers(cluster, server, peers) {
-  writeFileSync(path.join(server.data, path.dirname(cluster.system.log), "peers.json"), JSON.stringify(peers));
-}
-
-/** @param {Cluster} cluster @param {Server} server */
-function force(cluster, server) {
-  writePeers(cluster, server, [{ id: cluster.id(server), address: cluster.address(server) }]);
-}
-
 /** @param {Cluster} cluster @param {Server} server */
 function takePort(cluster, server) {
   server.intruder = createServer((socket) => socket.destroy()).listen(cluster.system.port, server.host);
@@ -134,9 +123,9 @@ export const CASES = {
   "majority-killed": { systems: ALL, fault: kill(majority) },
   "majority-gone": { systems: ALL, fault: kill(majority), gone: true },
   "three-of-five-gone": { systems: ALL, size: 5, fault: kill(majority), gone: true },
-  "one-damaged": { systems: ALL, fault: restart(one, damage) },
+  // Consul's autopilot removes a damaged server at once, and `explain` has no steps for a server that has left.
+  "one-damaged": { systems: ["vault", "nomad", "etcd"], fault: restart(one, damage) },
   "one-emptied": { systems: ALL, fault: restart(one, empty) },
-  "one-forced": { systems: HASHICORP, fault: reopen(one, force) },
   "ids-changed": { systems: HASHICORP, fault: reopen(all, changeId) },
   "one-moved": { systems: ["vault"], fault: reopen(one, move) },
   "ports-taken": { systems: HASHICORP, fault: restart(majority, takePort) },

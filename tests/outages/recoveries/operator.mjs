@@ -40,6 +40,8 @@ export class Operator {
     }
 
     console.log(step.text);
+    if (step.text.startsWith("If no majority")) return;
+    if (step.text.startsWith("Ask advise")) return this.#followAdvise(step);
     if (step.text.includes("Wait first")) await sleep(5_000);
 
     const [, verb, who = "", settings] = PROCESS.exec(step.text) ?? [];
@@ -52,6 +54,17 @@ export class Operator {
     await this.#correct(step.text);
     if (step.commands.length > 0) return this.#run(step);
     assert.ok(REMARK.test(step.text) || step.text.includes("correct the setting"), "the operator can't take this step");
+  }
+
+  /** Takes the steps that the command of this step prints. @param {Step} step @returns {Promise<void>} */
+  async #followAdvise(step) {
+    const { cluster } = this;
+    const { output } = await cluster.shell(await cluster.leader(), `${step.commands[0]} --json`);
+    /** @type {Step[]} */
+    const steps = JSON.parse(output).recovery_steps;
+
+    // `explain` has made the copy, and `mkdir` refuses to make it again.
+    for (const next of steps.filter(({ text }) => !text.includes("copy the data folder"))) await this.follow(next);
   }
 
   #findOdd() {
@@ -134,7 +147,7 @@ export class Operator {
       for (const printed of step.commands) {
         const command = step.text.includes("Before etcd 3.5") ? printed.replace("etcdutl", "etcdctl") : printed;
         // A broken server needn't answer a question about its state.
-        const isDone = async () => (await this.#type(server, this.#fill(command, server))) || asksAll;
+        const isDone = async () => (await this.#type(server, this.#fill(command, server, named[0]))) || asksAll;
         const mayRepeat = /list|health|join|add|remove|unseal|bootstrap|restore|init|login/.test(command);
         if (mayRepeat) await until(command, async () => (await isDone()) || sleep(3_000));
         else assert.ok(await isDone(), `${command} has failed`);
@@ -170,9 +183,10 @@ export class Operator {
   /**
    * Replaces the words in capitals by the values that an operator has at hand.
    * @param {string} line
-   * @param {Server} server
+   * @param {Server} server The server on which the command runs.
+   * @param {Server} subject The server that the step is about.
    */
-  #fill(line, server) {
+  #fill(line, server, subject = server) {
     const { cluster } = this;
     const other = cluster.running().find((one) => one !== server) ?? server;
     /** @type {Record<string, (server: Server) => string | undefined>} */
@@ -181,10 +195,10 @@ export class Operator {
       CLIENT_URL: () => cluster.url(other),
       DATA_DIR: () => server.data,
       ID_OF: cluster.id,
-      NODE_ID: cluster.id,
       INITIAL_CLUSTER: () => last(this.#printed, /ETCD_INITIAL_CLUSTER="(.*)"/g),
       LEADER_API_URL: () => cluster.url(/** @type {Server} */ (this.leader)),
-      MEMBER_ID: () => last(this.#printed, new RegExp(`^(\\w+), \\w+, ${server.name}, `, "gm")),
+      MEMBER_ID: () =>
+        last(this.#printed, new RegExp(`^(\\w+), \\w+, ${subject.name}, `, "gm")) ?? cluster.id(subject),
       NAME: () => server.name,
       NEW_DATA_DIR: () => `${server.data}.new`,
       OTHER_HOST: () => other.host,
