@@ -88,6 +88,9 @@ pub struct Report {
     /// The way to a new cluster, if the logs end without a leader.
     #[serde(skip)]
     last_resort: Option<Step>,
+    /// Whether servers have started with their data from before a recovery. Even a planned stop needs its steps then.
+    #[serde(skip)]
+    runs_old_data: bool,
 }
 
 /// A cause.
@@ -219,6 +222,9 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let gaps = troubles::gaps(&cluster).map(|gap| Outage { from: gap.start.map(|start| start.best), to: gap.to });
     let outage = main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers);
     mark_quoted(&mut warnings, main.map(|main| &incidents[main]), &answer, &names);
+    // The screen can cut the remedy short, and then shows this step beside it.
+    let planned = answer.steps.iter().find(|step| step.is_last_resort).cloned();
+    let last_resort = leaderless.and_then(|situation| planned.or_else(|| remedy::last_resort(&situation)));
     Ok(Report {
         system: cluster.version().map_or_else(|| system.to_string(), |version| format!("{system} {version}")),
         headline: outage.map_or(&state, |outage| &outage.headline).clone(),
@@ -240,7 +246,8 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         warnings,
         files,
         sources,
-        last_resort: leaderless.as_ref().map(remedy::last_resort),
+        last_resort,
+        runs_old_data: cluster.members.old_data.returned().next().is_some(),
     })
 }
 

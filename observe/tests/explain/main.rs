@@ -12,6 +12,7 @@ mod members;
 mod names;
 mod noise;
 mod parts;
+mod recoveries;
 mod releases;
 mod remedies;
 mod reworded;

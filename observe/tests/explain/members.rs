@@ -5,22 +5,20 @@ use raftarium_observe::{Code, Report, Step};
 use crate::cases::{File, everyday_case, flat, recorded, report, with_lines, with_seed};
 
 /// The recordings in which servers leave, each with these servers.
-const DEPARTURES: [(&str, &[&str]); 8] = [
-    ("vault-2.0.1-recovered", &["s2", "s3"]),
+const DEPARTURES: [(&str, &[&str]); 6] = [
     ("vault-2.0.1-replaced", &["s3"]),
     ("vault-2.0.1-replaced-down", &["s3"]),
     ("vault-2.0.1-replaced-sealed", &["s3"]),
     ("nomad-1.11.3-replaced", &["s3"]),
     ("nomad-1.11.3-all-replaced", &["s1", "s2", "s3"]),
-    ("etcd-3.4.16-restored", &["s2", "s3"]),
     ("etcd-3.4.16-all-replaced", &["s1", "s2", "s3"]),
 ];
 
-fn steps(report: &Report) -> impl Iterator<Item = &Step> {
+pub(crate) fn steps(report: &Report) -> impl Iterator<Item = &Step> {
     report.incidents.iter().flat_map(|incident| &incident.causes).flat_map(|cause| &cause.steps)
 }
 
-fn names(text: &str, server: &str) -> bool {
+pub(crate) fn names(text: &str, server: &str) -> bool {
     text.split(|sign: char| sign.is_whitespace() || ",.".contains(sign)).any(|word| word == server)
 }
 
@@ -34,7 +32,7 @@ fn assert_has_left(report: &Report, server: &str) {
     assert!(!is_named, "{server}: {}", report.full_text());
 }
 
-fn without(files: &[File], log: &str) -> Vec<File> {
+pub(crate) fn without(files: &[File], log: &str) -> Vec<File> {
     files.iter().filter(|(name, _)| name != log).cloned().collect()
 }
 
@@ -68,6 +66,12 @@ fn an_outage_after_a_replacement_is_the_answer() {
         let report = everyday_case(name).report();
         assert!(report.cause.text.starts_with(cause) && report.remedy.starts_with(remedy), "{}", report.full_text());
     }
+}
+
+#[test]
+fn a_leader_that_still_calls_a_removed_server_shows_no_cause() {
+    let text = flat(&everyday_case("vault-2.0.1-recovered-rotated").report().full_text());
+    assert!(!text.contains("couldn't reach v3") && !text.contains("A majority seems"), "{text}");
 }
 
 #[test]
@@ -131,24 +135,6 @@ fn rqlite_removes_and_adds_servers_without_a_list() {
 }
 
 #[test]
-fn an_answer_after_a_recovery_says_so_and_keeps_the_old_servers_off() {
-    for (name, words) in [("vault-2.0.1-recovered", "recovered by force"), ("etcd-3.4.16-restored", "restored from")] {
-        let report = everyday_case(name).report();
-        assert!(report.state.contains(words) && report.remedy.starts_with("Keep each server off"), "{}", report.text());
-    }
-}
-
-#[test]
-fn a_server_that_starts_with_its_data_from_before_a_recovery_is_not_unsealed() {
-    // Both clusters had the same names and addresses. Here, s2 has a list with three voters, and starts sealed.
-    let (_, old) = &everyday_case("vault-2.0.1-replaced-sealed").files[1];
-    let old = String::from_utf8_lossy(old).replace("T15:30:", "T16:08:").replace("T15:32:", "T16:12:");
-    let files = [everyday_case("vault-2.0.1-recovered").files[0].clone(), ("s2.log".to_owned(), old.into_bytes())];
-
-    assert_has_left(&report(&files), "s2");
-}
-
-#[test]
 fn no_step_starts_a_server_beside_a_forced_one() {
     for case in recorded().iter().filter(|case| case.kind() == "forced-cluster") {
         let forced = case.expected["faults"][0]["victims"][0].as_str().expect("a name");
@@ -177,14 +163,12 @@ fn the_start_of_a_majority_has_the_condition_that_nobody_has_recovered_the_clust
 
 #[test]
 fn an_outage_names_a_command_with_the_present_voters() {
-    for name in ["vault-2.0.1-replaced-down", "vault-2.0.1-replaced-sealed"] {
+    // A sealed server isn't lost.
+    for (name, lost) in [("vault-2.0.1-replaced-down", "s1,s2"), ("vault-2.0.1-replaced-sealed", "LOST_VOTERS")] {
+        let command = format!("raftarium advise --voters s1,s2,s4 --down {lost} --for vault\n");
         let report = everyday_case(name).report();
         for text in [report.text(), report.full_text()] {
-            assert_eq!(
-                text.matches("raftarium advise --voters s1,s2,s4 --down s1,s2 --for vault\n").count(),
-                1,
-                "{text}"
-            );
+            assert_eq!(text.matches(&command).count(), 1, "{text}");
         }
         assert!(!report.clone().without_names().text().contains("s1,s2"));
     }

@@ -70,6 +70,15 @@ impl<'a> Case<'a> {
 
         let voters = cluster.voters(counted_at);
         let gone = cluster.members.gone(core);
+
+        // HashiCorp's leaders go on calling a server that they have removed.
+        around.retain(|line| match &line.fact {
+            Fact::Unreachable { peer, .. } | Fact::NoContact { peer, .. } => {
+                cluster.servers.find(peer).is_none_or(|peer| !gone.contains(&peer))
+            }
+            _ => true,
+        });
+
         let mut case = Self { cluster, timing, trouble, span, core, led, absent: Vec::new(), gone, around, voters };
         case.absent = absence::find(&case);
         case
@@ -233,13 +242,24 @@ impl<'a> Case<'a> {
 
     /// Returns the largest group of members that were out at the same time.
     pub(super) fn out_together(&self) -> Vec<&Absence<'a>> {
-        let out = || self.absent.iter().filter(|absence| absence.is_out());
-        let out_at = |at: Moment| {
-            let gone = self.cluster.members.gone(Span::at(at.max(self.span.start)));
-            Vec::from_iter(out().filter(|absence| absence.covers(at) && !gone.contains(&absence.server)))
-        };
+        let out = self.absent.iter().filter(|absence| absence.is_out());
+        out.map(|absence| self.out_at(absence.from)).max_by_key(Vec::len).unwrap_or_default()
+    }
 
-        out().map(|absence| out_at(absence.from)).max_by_key(Vec::len).unwrap_or_default()
+    fn out_at(&self, at: Moment) -> Vec<&Absence<'a>> {
+        let gone = self.cluster.members.gone(Span::at(at.max(self.span.start)));
+        let out = self.absent.iter().filter(|absence| absence.is_out() && absence.covers(at));
+        out.filter(|absence| !gone.contains(&absence.server)).collect()
+    }
+
+    /// Whether the voters that were out at some moment left no majority. The voters of that moment count, because a
+    /// replacement removes one server and adds another one without a vote.
+    pub(super) fn lacks_majority(&self) -> bool {
+        self.absent.iter().filter(|absence| absence.is_out()).any(|absence| {
+            let at = absence.from.max(self.span.start);
+            let out = self.out_at(absence.from).into_iter().filter(|out| self.cluster.may_vote(out.server, at));
+            out.count() >= self.cluster.voters(at).map_or(self.too_many(), |voters| voters.div_ceil(2))
+        })
     }
 
     /// Whether the candidate is enough for the trouble, together with the servers that were out.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::explain::diagnose::absence::MOST_SERVERS;
 use crate::explain::diagnose::candidate::Candidate;
 use crate::explain::model::fact::{Fact, Failure};
-use crate::explain::model::fault::{Fault, Health, Member, Situation};
+use crate::explain::model::fault::{Fault, Health, Member, Recovery, Situation};
 use crate::explain::model::meaning::Meaning;
 use crate::explain::model::names::is_id;
 use crate::explain::model::phrases::Phrase;
@@ -25,7 +25,8 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
 
     // The unknown writer of stray lines is no further server.
     let known = cluster.servers.ids().filter(|server| !cluster.servers.all[*server].is_unknown);
-    let known = known.filter(|server| cluster.members.has(*server)).take(MOST_SERVERS);
+    let takes_part = |server: &ServerId| cluster.members.has(*server) && !cluster.members.old_data.is_on(*server);
+    let known = known.filter(takes_part).take(MOST_SERVERS);
     let mut members: Vec<Member> = known.clone().map(|server| member(cluster, server)).collect();
     for (server, member) in known.zip(&mut members).filter(|(server, _)| affected.contains(server)) {
         let is_back = serves && cause.fault == Fault::Moved && has_port_again(cluster, server, member);
@@ -55,9 +56,19 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
         has_twin: cause.lines.iter().any(is_twin),
         refused: refused(cluster, cause),
         manner: cause.manner,
-        has_left: !affected.is_empty() && affected.iter().all(|server| !cluster.members.has(*server)),
-        was_recovered: cluster.members.recovery.is_some(),
+        has_left: !affected.is_empty() && !affected.iter().any(takes_part),
+        recovery: cluster.members.recovery.is_some().then(|| recovery(cluster, &affected)),
         ..Situation::new(cluster.system, members)
+    }
+}
+
+fn recovery(cluster: &Cluster, affected: &BTreeSet<ServerId>) -> Recovery {
+    let describe = |server| Member { affected: affected.contains(&server), ..member(cluster, server) };
+    let old_data = &cluster.members.old_data;
+
+    Recovery {
+        left_behind: old_data.left_behind().take(MOST_SERVERS).map(describe).collect(),
+        returned: old_data.returned().take(MOST_SERVERS).map(describe).collect(),
     }
 }
 
@@ -103,6 +114,7 @@ fn member(cluster: &Cluster, server: ServerId) -> Member {
         address: address.map(ToString::to_string),
         settings: settings.collect(),
         health: health(cluster, server),
+        is_sealed: is_sealed(cluster, server),
         is_voter: cluster.members.has_voter(server),
         affected: false,
     }
@@ -129,6 +141,15 @@ fn has_bad_data(cluster: &Cluster, server: ServerId) -> bool {
     ends_with(cluster, server, |fact| {
         matches!(fact, Fact::Says(Meaning::Damaged | Meaning::Forgot | Meaning::Diverged) | Fact::Twin(_))
     })
+}
+
+/// Whether Vault is sealed at the end of its log, and no line shows the end of this run. Each stop also seals it.
+fn is_sealed(cluster: &Cluster, server: ServerId) -> bool {
+    let facts = cluster.servers.all[server].records.iter().rev().map(|record| &record.fact);
+    let run = Vec::from_iter(facts.take_while(|fact| !matches!(fact, Fact::Starts | Fact::Unsealed)));
+
+    let has_ended = run.iter().any(|fact| matches!(fact, Fact::Stops | Fact::Crashes | Fact::Killed));
+    cluster.last_state(server) == Some(State::Down) && run.contains(&&Fact::Sealed) && !has_ended
 }
 
 fn health(cluster: &Cluster, server: ServerId) -> Health {

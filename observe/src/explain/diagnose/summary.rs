@@ -50,7 +50,18 @@ pub(super) fn of(
     if let Some(recovery) = cluster.members.recovery.as_ref().filter(|_| answer != Code::ForcedCluster) {
         let name = &cluster.servers.all[recovery.server].label;
         let how = if recovery.fact == Fact::Restored { "restored from a snapshot" } else { "recovered by force" };
-        summary.state += &format!(", and {name} was {how}");
+        let returned = Vec::from_iter(cluster.members.old_data.returned());
+
+        // A leader is no good news if it can be that of the old cluster.
+        if returned.is_empty() {
+            summary.state += &format!(", and {name} was {how}");
+        } else {
+            let who = list(labels(cluster, |server| returned.contains(&server)));
+            let state = format!(
+                "{name} was {how}, but then {who} started with the old data, so confirmed writes can be missing"
+            );
+            summary = Summary::new(Outcome::Failed, state);
+        }
     }
     summary
 }

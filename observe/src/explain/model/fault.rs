@@ -241,6 +241,8 @@ pub(crate) struct Member {
     /// `initial-cluster-token`, `quota-backend-bytes`. Lists have commas. The values come from a log, so they need quoting.
     pub(crate) settings: BTreeMap<&'static str, String>,
     pub(crate) health: Health,
+    /// Whether it is down only for Raft: its program runs, and waits to be unsealed.
+    pub(crate) is_sealed: bool,
     /// Whether it counts for the majority, as far as the logs show.
     pub(crate) is_voter: bool,
     /// Whether it has the fault.
@@ -271,8 +273,17 @@ pub(crate) struct Situation {
     pub(crate) manner: Option<Manner>,
     /// Whether all servers with the fault have left the cluster.
     pub(crate) has_left: bool,
-    /// Whether somebody has forced or restored a new cluster. The servers that it has left behind are no members.
-    pub(crate) was_recovered: bool,
+    /// `None` unless somebody has forced or restored a new cluster.
+    pub(crate) recovery: Option<Recovery>,
+}
+
+/// The servers with data from before a recovery. None of them is in [`Situation::members`], so no step starts them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Recovery {
+    /// Those that are off, as far as the logs show.
+    pub(crate) left_behind: Vec<Member>,
+    /// Those that have started with that data since then.
+    pub(crate) returned: Vec<Member>,
 }
 
 impl Situation {
@@ -290,7 +301,7 @@ impl Situation {
             refused: BTreeSet::new(),
             manner: None,
             has_left: false,
-            was_recovered: false,
+            recovery: None,
         }
     }
 }

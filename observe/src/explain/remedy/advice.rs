@@ -10,23 +10,25 @@ use crate::explain::model::system::System;
 /// The logs can't tell a frozen server from a dead one.
 pub(super) const RESUME: &str =
     "Look for a server that should run but doesn't answer: resume its machine or process, or check its network.";
-pub(super) const AS_BEFORE: &str = "Use the same data folder and address as before. Skip a server that already runs.";
 
 pub(super) fn advise(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
     let is_etcd = cluster.system == System::Etcd;
     let has_names = cluster.members.iter().any(|member| host_name(member).is_some());
 
-    if cluster.was_recovered && *cluster.fault != Fault::Forced {
-        plan.say(
-            "Keep each server off that still has its data from before the recovery. Such servers can form a second \
-             cluster, which loses confirmed writes. They may only join with an empty data folder.",
-        );
+    if cluster.was_recovered() && *cluster.fault != Fault::Forced {
+        // Any other remedy could repair the wrong one of two clusters.
+        if !cluster.returned().is_empty() {
+            return damage::old_cluster(plan);
+        }
+        damage::keep_off(plan);
     }
 
     match *cluster.fault {
         // These steps compare the settings of all servers, because any of them can have the wrong key.
         Fault::OtherCluster if hashicorp::has_gossip(cluster) => hashicorp::strangers(plan),
+        // A recovery has left the failed servers behind, but the reason for their failure still matters.
+        Fault::Down if cluster.has_left && cluster.was_recovered() => down(plan),
         _ if cluster.has_left => left(plan),
         Fault::Unknown => {}
         Fault::Removed => plan.say("The server has joined again. Check that it runs, and has a vote."),
@@ -74,7 +76,7 @@ fn left(plan: &mut Plan<'_>) {
         referral::manual(cluster)
     ));
 
-    if hashicorp::has_gossip(cluster) && !cluster.was_recovered && cluster.fault.code() != Code::NoFault {
+    if hashicorp::has_gossip(cluster) && !cluster.was_recovered() && cluster.fault.code() != Code::NoFault {
         plan.say(
             "The autopilot also removes a server that fails. Such a server joins again when it runs without its fault. \
              Copy its data folder before you change it.",
@@ -101,12 +103,14 @@ fn down(plan: &mut Plan<'_>) {
         Health::BadData => false,
     });
     if !away.is_empty() {
-        plan.resume(&away, AS_BEFORE);
+        plan.resume_unchanged(&away);
     } else if cluster.serves {
-        plan.say("The cluster has a leader again. Check that all members run.");
+        plan.say(format!("The cluster has a leader again. Check the health of {}.", cluster.everyone()));
     }
 
-    let who = names(&cluster.affected());
+    let mut failed = [cluster.affected(), cluster.left_behind()].concat();
+    failed.retain(|member| member.affected);
+    let who = names(&failed);
     plan.say(match cluster.manner {
         Some(Manner::Stopped) => {
             format!("Find out who told {who} to stop: an operator, or an impatient liveness probe.")

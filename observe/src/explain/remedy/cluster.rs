@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use super::shell::Word;
-use crate::explain::model::fault::{Fault, Health, Manner, Member, Situation};
+use crate::explain::model::fault::{Fault, Health, Manner, Member, Recovery, Situation};
 use crate::explain::model::incident::Settings;
 use crate::explain::model::names::THIS_SERVER;
 use crate::explain::model::release::Release;
@@ -38,7 +38,7 @@ pub(super) struct Cluster<'a> {
     pub(super) manner: Option<Manner>,
     pub(super) shows_setup: bool,
     pub(super) has_left: bool,
-    pub(super) was_recovered: bool,
+    recovery: Option<&'a Recovery>,
     release: Release,
 }
 
@@ -62,7 +62,7 @@ impl<'a> Cluster<'a> {
             manner: situation.manner,
             shows_setup: situation.shows_setup,
             has_left: situation.has_left,
-            was_recovered: situation.was_recovered,
+            recovery: situation.recovery.as_ref(),
             release: Release::new(situation.system, situation.version.as_deref()),
         }
     }
@@ -78,6 +78,29 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn affected(&self) -> Vec<&'a Member> {
         self.those(|member| member.affected)
+    }
+
+    pub(super) fn was_recovered(&self) -> bool {
+        self.recovery.is_some()
+    }
+
+    /// Returns the servers that are off with their data from before a recovery. They are no members.
+    pub(super) fn left_behind(&self) -> Vec<&'a Member> {
+        self.recovery.iter().flat_map(|recovery| &recovery.left_behind).collect()
+    }
+
+    /// Returns the servers that have started with their data from before a recovery. They are no members.
+    pub(super) fn returned(&self) -> Vec<&'a Member> {
+        self.recovery.iter().flat_map(|recovery| &recovery.returned).collect()
+    }
+
+    /// Returns the words for the whole cluster. After a recovery, "all" could be taken to include the old servers.
+    pub(super) fn everyone(&self) -> String {
+        match (self.was_recovered(), self.members) {
+            (false, _) => "all servers".to_owned(),
+            (true, []) => "the servers of the new cluster".to_owned(),
+            (true, _) => names(&self.those(|_| true)),
+        }
     }
 
     /// Returns the voters that are down, or have bad data.

@@ -1,7 +1,7 @@
 //! The remedies for bad data. They check the fault, protect the real data and copy the bad data. `raftarium advise`
 //! has the steps that follow, because these change the members.
 
-use super::advice::{AS_BEFORE, RESUME};
+use super::advice::RESUME;
 use super::cluster::{has, names};
 use super::plan::Plan;
 use super::{check, referral};
@@ -16,10 +16,11 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     // A cluster that serves has a majority, even if the logs name too few servers.
     let has_majority = cluster.has_majority(&bad) || (cluster.serves && cluster.settings.voters.is_none());
     if cluster.serves && (bad.is_empty() || !has_majority) {
-        return plan.say(
-            "The cluster has a leader again. Check that it takes a write, and that all members run and have your data. \
-             Keep all old data folders.",
-        );
+        return plan.say(format!(
+            "The cluster has a leader again. Check that it takes a write, and that your data is on {}. Keep all old \
+             data folders.",
+            cluster.everyone()
+        ));
     }
 
     // With other faults, the bad servers run and vote. They must stop first, or a leader without the data can win.
@@ -56,7 +57,7 @@ fn start_others(plan: &mut Plan<'_>, bad: &[&Member]) {
     away.retain(|member| member.health == Health::Down || (member.health == Health::Unknown && lacks_votes));
 
     if !away.is_empty() {
-        plan.resume(&away, AS_BEFORE);
+        plan.resume_unchanged(&away);
     }
 }
 
@@ -91,6 +92,36 @@ fn resume_others(plan: &mut Plan<'_>, bad: &[&Member]) {
     if !cluster.serves && !intact.is_empty() {
         plan.say(RESUME);
     }
+}
+
+/// Adds the step that keeps the data from before a recovery out of the cluster. The logs can lack some old servers.
+pub(super) fn keep_off(plan: &mut Plan<'_>) {
+    let old = plan.cluster.left_behind();
+    let who = if old.is_empty() {
+        "each server off".to_owned()
+    } else {
+        format!("{} off, and any other server", names(&old))
+    };
+
+    plan.say(format!(
+        "Keep {who} that has its data from before the recovery. Such servers can form a second cluster, which \
+         loses confirmed writes. They may only join with an empty data folder."
+    ));
+}
+
+/// Adds the steps for servers that have started with their old data after a recovery. Both clusters can have confirmed
+/// writes, so no step starts a server or chooses a cluster.
+pub(super) fn old_cluster(plan: &mut Plan<'_>) {
+    let returned = plan.cluster.returned();
+    plan.stop(&returned, "The data from before the recovery lacks the writes that the new cluster has confirmed.");
+    keep_off(plan);
+    plan.copy(&returned);
+
+    plan.say(format!(
+        "Keep the recovered data folder, too. Each cluster lacks the writes of the other one, so compare their data \
+         before you choose one. To let the other servers join it, follow {}.",
+        referral::manual(plan.cluster)
+    ));
 }
 
 /// Adds the steps for a server that was forced to form a new cluster. Either cluster can be the right one, so no step

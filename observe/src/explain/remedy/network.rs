@@ -21,10 +21,11 @@ pub(super) fn blocked(plan: &mut Plan<'_>) {
 
     plan.say(timeouts::PING);
     if cluster.system == System::Etcd && !cluster.serves {
-        plan.say(
-            "Restart all servers, one at a time. Skip this if they have a leader again: etcd can wait for minutes on a \
+        plan.say(format!(
+            "Restart {}, one at a time. Skip this if they have a leader again: etcd can wait for minutes on a \
              dead connection.",
-        );
+            plan.cluster.everyone()
+        ));
     }
 }
 
@@ -84,7 +85,10 @@ pub(super) fn certificate(plan: &mut Plan<'_>, failure: Failure) {
                 Host::Plain => SHOW_CERTIFICATE,
                 Host::Kubeadm => "kubeadm certs renew all",
                 Host::K3s { .. } => {
-                    return plan.say("Restart all servers, one at a time. This renews their certificates.");
+                    return plan.say(format!(
+                        "Restart {}, one at a time. This renews their certificates.",
+                        plan.cluster.everyone()
+                    ));
                 }
             };
             plan.on(&affected, "renew the certificates that have expired.", &[renew]);

@@ -108,8 +108,9 @@ impl<'a> Plan<'a> {
             Some(data) if !data.raw().starts_with('/') => "Paths start in the server's working folder.",
             _ => "",
         };
+        let taken = if cluster.was_recovered() { "If the recovery has left a copy, choose another name. " } else { "" };
         let commands = |member: &Member| [cluster.data(member)].into_iter().chain(wal(member)).map(copy).collect();
-        self.on_each(&members, &format!("copy the data folder. {hint}"), commands);
+        self.on_each(&members, &format!("copy the data folder. {taken}{hint}"), commands);
         self.copied.extend(members.iter().map(|member| member.name.clone()));
     }
 
@@ -119,10 +120,35 @@ impl<'a> Plan<'a> {
         self.run(members, format!("Start {}{with}. {note}", names(members)), []);
     }
 
-    /// Starts servers that have data. Vault starts sealed.
+    /// Starts servers with the data that they have. Vault starts sealed, and a sealed one needs no start.
     pub(super) fn resume(&mut self, members: &[&Member], note: &str) {
-        self.start(members, "", format!("{note} {}", self.condition(members)).trim_start());
+        let condition = self.condition(members);
+        let mut off = members.to_vec();
+        off.retain(|member| !member.is_sealed || self.stopped.contains(&member.name));
+        if off.is_empty() && !members.is_empty() {
+            return self.unseal(members, condition);
+        }
+
+        let mut notes = vec![self.recovered_folder(&off), note.to_owned(), condition.to_owned()];
+        notes.retain(|note| !note.is_empty());
+        self.start(&off, "", &notes.join(" "));
         self.unseal(members, "");
+    }
+
+    /// Like `resume`, for servers that may run again by now.
+    pub(super) fn resume_unchanged(&mut self, members: &[&Member]) {
+        let same = if self.cluster.was_recovered() { "" } else { "Use the same data folder and address as before." };
+        self.resume(members, format!("{same} Skip a server that already runs.").trim_start());
+    }
+
+    /// Returns the sentence that tells the new data folder from the old one, after a recovery.
+    fn recovered_folder(&self, members: &[&Member]) -> String {
+        let path = if let [member] = members { folder(member, "data-dir") } else { None };
+        match path {
+            _ if !self.cluster.was_recovered() => String::new(),
+            Some(path) => format!("Use the data folder with which it last ran after the recovery: {path}."),
+            None => "Use the data folder with which it last ran after the recovery.".to_owned(),
+        }
     }
 
     /// Restarts servers that have data.
@@ -160,10 +186,7 @@ impl<'a> Plan<'a> {
         let unseal = if self.cluster.system == System::Vault { ", and unseal each" } else { "" };
         let order = if self.cluster.settings.voters == Some(1) { "" } else { ", one at a time" };
 
-        // Servers from before a recovery must stay off.
-        let all =
-            if self.cluster.was_recovered { names(&self.cluster.those(|_| true)) } else { "all servers".to_owned() };
-        self.say(format!("Restart {all} with {with}{order}{unseal}. {note}"));
+        self.say(format!("Restart {} with {with}{order}{unseal}. {note}", self.cluster.everyone()));
     }
 }
 

@@ -25,8 +25,9 @@ pub(super) fn replacement(plan: &mut Plan<'_>, bad: &[&Member]) {
 pub(super) fn last_resort(cluster: &Cluster<'_>, lost: &[&Member]) -> Step {
     let copy = "If no majority can return, copy the data";
 
-    // If the logs show too few lost servers, only the operator knows which ones are gone.
-    let lost = if cluster.has_majority(lost) { &[] } else { lost };
+    // A sealed server isn't lost. If the logs show too few lost servers, only the operator knows which ones are gone.
+    let lost = Vec::from_iter(lost.iter().copied().filter(|member| !member.is_sealed));
+    let lost = if cluster.has_majority(&lost) { &[][..] } else { &lost };
     let step = match advise(cluster, lost) {
         _ if cluster.left(&[]) == 0 => Step::new(&format!(
             "These logs show no server with intact data. Copy the data folders. You need a backup, so follow {}.",

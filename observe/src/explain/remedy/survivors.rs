@@ -159,5 +159,14 @@ fn member(survivor: &Survivor) -> Member {
         ("advertise-client-urls", survivor.client_url.clone()),
     ]);
     let (id, address) = (Some(survivor.id.clone()), Some(survivor.address.clone()));
-    Member { name: survivor.name.clone(), id, address, settings, health: Health::Runs, is_voter: true, affected: false }
+    Member {
+        name: survivor.name.clone(),
+        id,
+        address,
+        settings,
+        health: Health::Runs,
+        is_sealed: false,
+        is_voter: true,
+        affected: false,
+    }
 }

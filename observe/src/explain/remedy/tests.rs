@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::survivors::{DataFault, Software, Survivor, recover, repair};
 use super::*;
 use crate::explain::model::fact::Failure;
-use crate::explain::model::fault::{Health, Manner, Member};
+use crate::explain::model::fault::{Health, Manner, Member, Recovery};
 use crate::explain::model::incident::Settings;
 use crate::explain::model::system::System;
 use crate::explain::report::steps::{paragraph, text};
@@ -102,6 +102,7 @@ fn situation((system, version, data): Install, states: &str) -> Situation {
             'b' => Health::BadData,
             _ => Health::Unknown,
         },
+        is_sealed: false,
         is_voter: true,
         affected: state.is_uppercase(),
     };
@@ -158,7 +159,7 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
     let voters = settings.voters.unwrap_or(members.len());
 
     let opening = steps.first()?;
-    let starts = |step: &&Step| step.text.contains(advice::AS_BEFORE) || step.text.contains("unseal Vault");
+    let starts = |step: &&Step| step.text.contains("as before. Skip") || step.text.contains("unseal Vault");
     let is_checked = steps.iter().find(|step| !starts(step)).is_some_and(|check| {
         let only_looks = check.commands.iter().all(|line| LOOKS.iter().any(|look| line.contains(look)));
         check.text.contains("stop here") && !check.commands.is_empty() && only_looks
@@ -388,7 +389,7 @@ fn remedies_follow_the_version_and_the_settings() {
         (Fault::Down, etcd("3.5.16", "rBB"), "Find out why b and c stopped", "Start"),
         (Fault::Down, etcd("3.5.16", "rUU"), "should run but doesn't answer", "You lose"),
         (Fault::Down, etcd("3.5.16", "rRD"), "Start b and c. Use the same data folder", "You lose"),
-        (Fault::Down, Situation { serves: true, ..etcd("3.5.16", "rUU") }, "Check that all members run", "Start"),
+        (Fault::Down, Situation { serves: true, ..etcd("3.5.16", "rUU") }, "Check the health of all servers", "Start"),
         (Fault::Moved, Situation { serves: true, ..situation(INSTALLS[7], "RRR") }, "unseal Vault", "You lose"),
         (Fault::Sealed, situation(INSTALLS[7], "DDr"), "On a and b, unseal", "peers.json"),
         (Fault::Quota, with("quota-backend-bytes", "1000", "Rrr"), "--quota-backend-bytes=2000", "You lose"),
@@ -476,8 +477,8 @@ fn a_fault_of_servers_that_have_left_gets_no_command() {
 #[test]
 fn each_remedy_after_a_recovery_begins_by_keeping_the_old_servers_off() {
     for (install, fault) in INSTALLS.iter().flat_map(|install| FAULTS.iter().map(|fault| (*install, fault))) {
-        let steps = steps(fault, &Situation { was_recovered: true, ..situation(install, "Dr") });
-        assert!(steps[0].text.contains(" off") && !text(&steps).contains("Restart all servers with"), "{fault:?}");
+        let steps = steps(fault, &Situation { recovery: Some(Recovery::default()), ..situation(install, "Dr") });
+        assert!(steps[0].text.contains(" off") && !paragraph(&steps).contains("Restart all servers"), "{fault:?}");
     }
 }
 

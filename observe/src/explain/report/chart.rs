@@ -20,7 +20,9 @@ pub(super) fn text(report: &Report) -> String {
 
     let count = WIDTH.saturating_sub(margin + 2).max(LEAST_COLUMNS);
     let at = |column: usize| shown.start + column as i64 * ((shown.end - shown.start) / count as i64);
-    let columns = Vec::from_iter((0..count).map(|column| Span { start: at(column), end: at(column + 1) }));
+    // The last column is the final moment, because logs often end right after an election.
+    let columns = (0..count - 1).map(|column| Span { start: at(column), end: at(column + 1) });
+    let columns = Vec::from_iter(columns.chain([Span::at(shown.end)]));
 
     let (start, end) = (shown.start.clock(), shown.end.clock());
     let mut text = "\n".to_owned() + &row("", &format!("{start}{end:>rest$}", rest = count - start.len()));

@@ -100,7 +100,7 @@ impl Report {
     /// Whether the steps of a cause are worth printing. A planned stop needs them only while its server is down.
     pub(super) fn needs_steps(&self, cause: &Diagnosis) -> bool {
         let stop_lasts = self.cause.code == Code::NoFault && self.explained_incident().is_some_and(|main| main.lasts);
-        cause.code != Code::NoFault || stop_lasts
+        cause.code != Code::NoFault || stop_lasts || self.runs_old_data
     }
 
     /// Returns the incidents that the report's cause isn't about: those that last, then faults before planned stops,

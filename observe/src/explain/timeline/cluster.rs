@@ -80,6 +80,15 @@ impl Cluster {
         self.sizes.voters(at, names_all.then(|| self.named_members(at)))
     }
 
+    /// Whether a server can be a voter at this time. Only a whole list of known servers shows that it isn't.
+    pub(crate) fn may_vote(&self, server: ServerId, at: Moment) -> bool {
+        let mut earlier = self.membership.iter().rev().filter(|line| line.at <= at);
+        let list = earlier.find_map(|line| if let Fact::Voters(names) = &line.fact { Some(names) } else { None });
+
+        let list = list.filter(|names| Some(names.len()) == self.voters(at));
+        list.is_none_or(|names| names.iter().any(|name| self.servers.find(name).is_none_or(|voter| voter == server)))
+    }
+
     /// Returns the number of servers that the logs name, without those that had left at this time.
     pub(crate) fn named_members(&self, at: Moment) -> usize {
         self.servers.count().saturating_sub(self.members.gone(Span::at(at)).len()).max(1)

@@ -7,9 +7,14 @@
 //!
 //! - A server that has left says nothing about the others, because its data is outdated.
 //! - A line can't undo a change that is newer than its writer's knowledge.
+//!
+//! `recovery` adds the rules for the time after somebody has forced or restored a new cluster.
+
+mod recovery;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use self::recovery::OldData;
 use crate::explain::model::fact::{Fact, Name};
 use crate::explain::model::meaning::Meaning;
 use crate::explain::model::phrases::Phrase;
@@ -33,6 +38,7 @@ pub(crate) struct Members {
     voters: Option<BTreeSet<ServerId>>,
     /// The last line in which a server began a new cluster from its old data.
     pub(crate) recovery: Option<Record>,
+    pub(crate) old_data: OldData,
 }
 
 impl Members {
@@ -43,8 +49,8 @@ impl Members {
         let mut walk = Walk::new(servers, system);
         lines.into_iter().for_each(|line| walk.read(line));
 
-        let departures = walk.departures.into_iter().map(|(server, departure)| (server, departure.at)).collect();
-        Self { departures, interruptions: walk.interruptions, voters: walk.voters, recovery: walk.recovery.cloned() }
+        let Walk { departures, interruptions, voters, recovery, old_data, .. } = walk;
+        Self { departures, interruptions, voters, recovery: recovery.cloned(), old_data }
     }
 
     /// Whether a server is a member at the end of the logs. One that still tries to join counts, too.
@@ -71,19 +77,12 @@ struct Interruption {
     span: Span,
 }
 
-#[derive(Clone, Copy)]
-struct Departure {
-    at: Moment,
-    /// Whether a recovery has left the server behind. It can then go on working, but only in the old cluster.
-    is_left_behind: bool,
-}
-
 /// The members, while the lines are read in order. A server that is in neither set hasn't joined so far.
 struct Walk<'a> {
     servers: &'a Servers,
     system: System,
     present: BTreeSet<ServerId>,
-    departures: BTreeMap<ServerId, Departure>,
+    departures: BTreeMap<ServerId, Moment>,
     interruptions: Vec<Interruption>,
     /// The time at which Raft last added or removed each server.
     changes: BTreeMap<ServerId, Moment>,
@@ -93,6 +92,7 @@ struct Walk<'a> {
     removed_ids: BTreeSet<&'a str>,
     voters: Option<BTreeSet<ServerId>>,
     recovery: Option<&'a Record>,
+    old_data: OldData,
 }
 
 impl<'a> Walk<'a> {
@@ -108,25 +108,24 @@ impl<'a> Walk<'a> {
             removed_ids: BTreeSet::new(),
             voters: None,
             recovery: None,
+            old_data: OldData::default(),
         }
     }
 
     fn read(&mut self, line: &'a Record) {
         self.read_about_writer(line);
-        if !self.departures.contains_key(&line.server) {
+        self.watch_old_data(line);
+        if !self.departures.contains_key(&line.server) && !self.old_data.has_returned(line.server) {
             self.read_about_others(line);
         }
     }
 
     fn read_about_writer(&mut self, line: &'a Record) {
         let writer = line.server;
-        let is_left_behind = self.departures.get(&writer).is_some_and(|departure| departure.is_left_behind);
-
         match &line.fact {
             _ if self.servers.has_recovered(line) => self.recover(line),
             Fact::Says(Meaning::Removed) => self.change(writer, line, Self::leave),
             Fact::Empty => self.start_empty(line),
-            _ if is_left_behind => {}
             // Consul and Nomad add each server that joins their gossip.
             Fact::Called { .. } if self.joins_gossip(line) == Some(writer) => self.reconsider(writer, line),
             fact if fact.shows_leader() && self.is_past_departure(writer, line) => self.reconsider(writer, line),
@@ -146,7 +145,7 @@ impl<'a> Walk<'a> {
             }
             Fact::Left(name) => self.servers.at_host(name).into_iter().for_each(|server| self.leave(server, line)),
             Fact::Called { .. } => self.joins_gossip(line).into_iter().for_each(|server| self.reconsider(server, line)),
-            Fact::Reachable(peer) => self.find(peer).into_iter().for_each(|server| self.join(server, line)),
+            Fact::Reachable(peer) => self.find(peer).into_iter().for_each(|server| self.reach(server, line)),
             Fact::Asked { peer, .. } | Fact::Follows { leader: peer, .. } => self.count_on(peer, line),
             // The programs around HashiCorp's library also call servers that are no members.
             Fact::Unreachable { peer, .. }
@@ -175,27 +174,19 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Leaves all other servers behind, unless they have been recovered, too. A list can bring them back.
-    fn recover(&mut self, line: &'a Record) {
-        let servers = self.servers;
-        for (server, log) in servers.iter().filter(|(_, log)| !log.is_unknown) {
-            let mut earlier = log.between(Moment::MIN, line.at).iter();
-            if !earlier.any(|own| servers.has_recovered(own)) {
-                self.leave(server, line);
-                self.departures.entry(server).and_modify(|departure| departure.is_left_behind = true);
-            }
+    /// Notes that a member has reached a server. If that server is a member, too, it gets the cluster's data.
+    fn reach(&mut self, server: ServerId, line: &Record) {
+        if !self.is_left_behind(server) {
+            self.join(server, line);
+            self.old_data.renew(server);
         }
-
-        self.changes.clear();
-        self.join(line.server, line);
-        self.recovery = Some(line);
     }
 
     /// Notes that the writer treats a server as a member. It can have missed a removal, so it undoes none of Raft.
     /// But a server that has only left the gossip still has its vote.
     fn count_on(&mut self, name: &str, line: &Record) {
         let Some(server) = self.find(name) else { return };
-        if !self.changes.contains_key(&server) && self.is_past_departure(server, line) {
+        if !self.changes.contains_key(&server) && !self.is_left_behind(server) && self.is_past_departure(server, line) {
             self.join(server, line);
         }
     }
@@ -209,9 +200,10 @@ impl<'a> Walk<'a> {
     /// Applies a change of Raft's members, unless a newer one is known.
     fn change(&mut self, server: ServerId, line: &Record, apply: fn(&mut Self, ServerId, &Record)) {
         let known = self.known_at(line);
-        if self.changes.get(&server).is_none_or(|changed| *changed <= known) {
+        if self.changes.get(&server).is_none_or(|changed| *changed <= known) && !self.is_old_news(server, line) {
             apply(self, server, line);
             self.changes.insert(server, known);
+            self.note_change(server, line);
         }
     }
 
@@ -239,7 +231,7 @@ impl<'a> Walk<'a> {
 
     fn leave(&mut self, server: ServerId, line: &Record) {
         self.present.remove(&server);
-        self.departures.entry(server).or_insert(Departure { at: line.at, is_left_behind: false });
+        self.departures.entry(server).or_insert(line.at);
     }
 
     /// Treats a server without its old data as a new one.
@@ -248,6 +240,7 @@ impl<'a> Walk<'a> {
             self.emptied.insert(line.server);
         }
         self.forget(line.server, line);
+        self.old_data.renew(line.server);
     }
 
     /// The autopilot also removes the old ID of an emptied server, which still waits to join with its new ID.
@@ -261,7 +254,7 @@ impl<'a> Walk<'a> {
 
     /// Treats a server that has left as one that tries to join.
     fn reconsider(&mut self, server: ServerId, line: &Record) {
-        if self.departures.contains_key(&server) {
+        if self.departures.contains_key(&server) && !self.is_left_behind(server) {
             self.forget(server, line);
         }
     }
@@ -273,14 +266,14 @@ impl<'a> Walk<'a> {
     }
 
     fn end_departure(&mut self, server: ServerId, line: &Record) {
-        if let Some(departure) = self.departures.remove(&server) {
-            self.interruptions.push(Interruption { server, span: Span { start: departure.at, end: line.at } });
+        if let Some(left) = self.departures.remove(&server) {
+            self.interruptions.push(Interruption { server, span: Span { start: left, end: line.at } });
         }
     }
 
     /// Whether a line is too late to be about the time before a server has left.
     fn is_past_departure(&self, server: ServerId, line: &Record) -> bool {
-        self.departures.get(&server).is_none_or(|departure| line.until - departure.at > IN_FLIGHT)
+        self.departures.get(&server).is_none_or(|left| line.until - *left > IN_FLIGHT)
     }
 
     fn joins_gossip(&self, line: &Record) -> Option<ServerId> {

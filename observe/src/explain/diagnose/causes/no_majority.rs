@@ -55,7 +55,7 @@ fn lost<'c, 'a>(case: &'c Case<'a>) -> Option<Vec<&'c Absence<'a>>> {
     }
     let from = lost.iter().map(|absence| absence.from).max().filter(|_| lost.len() >= case.too_many())?;
     if case.is_outage() {
-        return Some(lost);
+        return Some(without_latecomers(case, lost));
     }
 
     let goes_on = case.cluster.history.before(from).is_some_and(|led| {
@@ -68,12 +68,30 @@ fn lost<'c, 'a>(case: &'c Case<'a>) -> Option<Vec<&'c Absence<'a>>> {
     (!goes_on && !is_shutdown && !may_have_more).then_some(lost)
 }
 
+/// Leaves out the servers that went down only after the majority was lost, such as one that is stopped for a recovery.
+/// If a whole cluster is shut down or sealed, all servers count.
+fn without_latecomers<'c, 'a>(case: &Case<'a>, mut lost: Vec<&'c Absence<'a>>) -> Vec<&'c Absence<'a>> {
+    let is_shutdown = lost.iter().all(|absence| absence.away == Away::Stopped && absence.to.is_none())
+        || lost.iter().all(|absence| absence.away == Away::Sealed);
+    let mut starts = Vec::from_iter(lost.iter().map(|absence| absence.from));
+    starts.sort();
+
+    // Only its own log dates the end of a server. The others can be late to notice it.
+    if let Some(deciding) = starts.get(case.too_many().saturating_sub(1)).filter(|_| !is_shutdown) {
+        let latest = case.span.start.max(*deciding) + LASTING;
+        lost.retain(|absence| absence.own.is_none() || absence.from <= latest);
+    }
+    lost
+}
+
 fn proof(case: &Case<'_>, lost: &[&Absence<'_>]) -> Proof {
     let is_still_out = |absence: &&Absence<'_>| {
         case.trouble.to.is_some_and(|end| absence.to.is_none_or(|to| to > end + LASTING))
             && (absence.away != Away::Gone || !case.knows_voters())
     };
-    let is_elected_without = case.trouble.effect == Effect::NoLeader && lost.iter().all(is_still_out);
+    // Only a recovery gives a cluster a leader without a majority.
+    let is_recovered = case.during().any(|line| case.cluster.servers.has_recovered(line));
+    let is_elected_without = case.trouble.effect == Effect::NoLeader && !is_recovered && lost.iter().all(is_still_out);
     let is_unseen = lost.iter().all(|absence| absence.away == Away::Silent) && !never_joined(case, lost);
     // A server still votes for a moment after the signal to stop.
     let has_voted = |absence: &&Absence<'_>| {
@@ -119,7 +137,7 @@ fn majority_writes(case: &Case<'_>) -> bool {
     };
 
     let mut running = writers(&Vec::from_iter(case.during().filter(is_running)));
-    running.retain(|server| !case.server(*server).is_unknown);
+    running.retain(|server| !case.server(*server).is_unknown && !case.gone.contains(server));
     running.len() > case.voters() / 2
 }
 
@@ -156,6 +174,8 @@ fn sentence(case: &Case<'_>, lost: &[&Absence<'_>]) -> String {
     let (count, voters, names) = (lost.len(), case.voters().max(lost.len()), case.names(&absence::servers(lost)));
     let [past, singular, plural] = if lost.iter().all(|absence| absence.away == Away::Sealed) {
         [if count == 1 { "was sealed" } else { "were sealed" }, "is sealed", "are sealed"]
+    } else if lost.iter().all(|absence| absence.is_down()) && lost.iter().any(|absence| absence.away == Away::Sealed) {
+        ["were down or sealed", "is down or sealed", "are down or sealed"]
     } else if lost.iter().all(|absence| absence.is_down()) {
         ["didn't run", "doesn't run", "don't run"]
     } else {

@@ -35,7 +35,7 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     }
 
     let is_counted = case.knows_voters() || case.is_outage() || case.logs() >= case.voters();
-    let lacks_majority = is_counted && case.voters() > 1 && case.out_together().len() >= case.too_many();
+    let lacks_majority = is_counted && case.voters() > 1 && case.lacks_majority();
     let leader_left = !handovers.is_empty() || case.is_leader_among(&stopped);
     let is_only_server =
         case.cluster.servers.count() == 1 && case.absent.iter().all(|absence| absence.away == Away::Stopped);

@@ -35,6 +35,7 @@ impl Symptom {
 
 pub(crate) fn unknown<'a>(case: &Case<'a>) -> Candidate<'a> {
     let mut lines = case.find(|fact| Symptom::of(fact).is_some());
+    lines.retain(|line| !is_beside_the_point(case, line));
     lines.sort_by_key(|line| Symptom::of(&line.fact));
 
     let ends_alone = case.is_last() && case.cluster.servers.ids().any(|server| case.cluster.ends_alone(server));
@@ -51,6 +52,16 @@ pub(crate) fn unknown<'a>(case: &Case<'a>) -> Candidate<'a> {
         checks: case.missing_logs(),
         ..Candidate::new(Fault::Unknown, Proof::Hinted, text, lines)
     }
+}
+
+/// Whether a symptom is about a server that has left, or belongs to the election of the leader that was lost later.
+fn is_beside_the_point(case: &Case<'_>, line: &Record) -> bool {
+    let gone = case.cluster.members.gone(case.span);
+    let has_left = gone.contains(&line.server) || Link::of(case, line).is_some_and(|link| gone.contains(&link.to));
+
+    let is_search = matches!(line.fact, Fact::Lost { .. } | Fact::NoLeader);
+    let has_succeeded = case.is_outage() && case.led.is_some_and(|led| line.until <= led.from);
+    has_left || (is_search && has_succeeded)
 }
 
 /// Returns the first line as a sentence, together with the other lines of the same server and symptom.

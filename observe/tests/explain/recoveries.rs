@@ -1,0 +1,127 @@
+//! After a recovery, no step starts a server with its old data, and the answer tells if somebody has done so.
+
+use raftarium_observe::{Outcome, Report};
+
+use crate::cases::{everyday_case, flat, report, with_lines};
+use crate::members::{names, steps, without};
+
+/// The recordings with a recovery. Each has the log that shows it, and the servers with old data at the end.
+const RECOVERIES: [(&str, &str, &[&str]); 8] = [
+    ("vault-2.0.1-recovered", "s1.log", &["s2", "s3"]),
+    ("vault-2.0.1-replaced-recovered", "v4.log", &["v1", "v2", "v3"]),
+    ("vault-2.0.1-recovered-old-server", "v4.log", &["v1", "v2", "v3"]),
+    ("etcd-3.4.16-restored", "s1.log", &["s2", "s3"]),
+    ("etcd-3.4.16-restored-alone", "e1.log", &["e2", "e3"]),
+    ("etcd-3.4.16-restored-stopped", "e1.log", &["e2", "e3"]),
+    ("etcd-3.4.16-restored-old-folder", "e1.log", &["e1", "e2", "e3"]),
+    ("etcd-3.4.16-restored-old-cluster", "e1.log", &["e1", "e2", "e3"]),
+];
+
+fn assert_stay_off(report: &Report, old: &[&str]) {
+    for step in steps(report).map(ToString::to_string) {
+        let revives = ["Start ", "Restart ", "unseal", "raftarium advise", "Check "].iter().any(|it| step.contains(it));
+        let means_old = old.iter().any(|server| names(&step, server)) || step.contains("all servers");
+        assert!(!(revives && means_old), "{}", report.full_text());
+    }
+}
+
+#[test]
+fn no_step_starts_a_server_with_old_data_whichever_other_log_is_missing() {
+    for (name, recovered, old) in RECOVERIES {
+        let case = everyday_case(name);
+        assert_stay_off(case.report(), old);
+
+        for (log, _) in case.files.iter().filter(|(log, _)| log != recovered) {
+            assert_stay_off(&report(&without(&case.files, log)), old);
+        }
+    }
+}
+
+#[test]
+fn logs_that_begin_with_the_restore_still_show_the_return_of_the_old_folder() {
+    let is_late = |line: &str| line.split_once("2027-01-04T").is_some_and(|(_, time)| time > "18:40:19");
+    let report = report(&with_lines(&everyday_case("etcd-3.4.16-restored-old-folder").files[..1], is_late));
+
+    assert!(report.remedy.starts_with("Stop e1.") && !report.remedy.contains("Start "), "{}", report.full_text());
+}
+
+#[test]
+fn a_server_that_starts_with_its_data_from_before_a_recovery_is_not_unsealed() {
+    // Both clusters had the same names and addresses. Here, s2 has a list with three voters, and starts sealed.
+    let (_, old) = &everyday_case("vault-2.0.1-replaced-sealed").files[1];
+    let old = String::from_utf8_lossy(old).replace("T15:30:", "T16:08:").replace("T15:32:", "T16:12:");
+    let files = [everyday_case("vault-2.0.1-recovered").files[0].clone(), ("s2.log".to_owned(), old.into_bytes())];
+
+    assert_stay_off(&report(&files), &["s2"]);
+}
+
+#[test]
+fn the_return_of_old_data_comes_first_and_nothing_reassures() {
+    for (name, who) in [
+        ("etcd-3.4.16-restored-old-folder", "e1"),
+        ("etcd-3.4.16-restored-old-cluster", "e1, e2 and e3"),
+        ("vault-2.0.1-recovered-old-server", "v2"),
+    ] {
+        let report = everyday_case(name).report();
+        let (screen, all) = (flat(&report.text()), flat(&report.full_text()));
+
+        assert_eq!(report.outcome(), Outcome::Failed);
+        assert!(report.state.contains(&format!("{who} started with the old data")), "{screen}");
+        assert!(screen.contains(&format!("1. Stop {who}.")) && report.remedy.contains("cp -a"), "{screen}");
+        assert!(["has a leader", "raftarium advise", "Start "].iter().all(|words| !all.contains(words)), "{all}");
+    }
+}
+
+#[test]
+fn the_answer_names_the_servers_that_failed_and_not_the_recovered_one() {
+    for (name, how, failed) in [
+        ("vault-2.0.1-recovered", "s1 was recovered by force", "s2 and s3"),
+        ("vault-2.0.1-replaced-recovered", "v4 was recovered by force", "v1 and v2"),
+        ("etcd-3.4.16-restored", "s1 was restored", "s2 and s3"),
+        ("etcd-3.4.16-restored-alone", "e1 was restored", "e2 and e3"),
+    ] {
+        let report = everyday_case(name).report();
+        let text = report.full_text();
+
+        assert!(report.state.contains(how) && !report.state.contains("old data"), "{text}");
+        assert!(report.cause.text.starts_with(&format!("2 of 3 servers didn't run: {failed}.")), "{text}");
+        assert!(report.remedy.starts_with(&format!("Keep {failed} off")), "{text}");
+        assert!(report.remedy.contains(&format!("Find out why {failed} stopped")), "{text}");
+    }
+}
+
+#[test]
+fn a_restored_server_starts_with_its_restored_folder() {
+    let remedy = &everyday_case("etcd-3.4.16-restored-stopped").report().remedy;
+    let start = "Start e1. Use the data folder with which it last ran after the recovery: /var/lib/d1.restored.";
+    assert!(remedy.contains(start) && !remedy.contains("as before"), "{remedy}");
+}
+
+#[test]
+fn a_sealed_survivor_is_neither_started_nor_lost() {
+    let text = flat(&everyday_case("vault-2.0.1-before-recovery").report().full_text());
+    for words in ["don't run: v1 and v2.", "Start v1 and v2.", "On v1, v2 and v4, unseal", "--down v1,v2 --for"] {
+        assert!(text.contains(words), "{words}: {text}");
+    }
+}
+
+#[test]
+fn the_screen_names_the_same_lost_servers_as_the_whole_remedy() {
+    let report = report(&everyday_case("etcd-3.4.16-before-restore").files[..1]);
+    for text in [report.text(), report.full_text()] {
+        assert!(text.contains("--voters e1,e2,e3 --down e2,e3 "), "{text}");
+    }
+}
+
+#[test]
+fn the_chart_shows_a_leader_that_is_elected_in_the_last_moment() {
+    let text = everyday_case("vault-2.0.1-replaced-recovered").report().full_text();
+    assert!(text.lines().any(|line| line.starts_with("v4 ") && line.ends_with('#')), "{text}");
+}
+
+#[test]
+fn the_election_of_a_leader_is_no_evidence_for_its_loss() {
+    let report = report(&everyday_case("etcd-3.4.16-killed-then-old-copy").files[1..2]);
+    let mut quotes = report.incidents.iter().flat_map(|incident| &incident.causes).flat_map(|cause| &cause.lines);
+    assert!(quotes.all(|quote| !quote.text.contains("election at term 1")), "{}", report.full_text());
+}
