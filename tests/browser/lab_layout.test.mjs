@@ -6,7 +6,7 @@ import { hidden } from "./fit.mjs";
 import { sharedVisit } from "./harness.mjs";
 import { WINDOWS, faults, resize } from "./layout.mjs";
 import { illegible } from "./looks.mjs";
-import { STILL, box, eventually, meet } from "./person.mjs";
+import { STILL, box, centre, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
 
 const visit = await sharedVisit();
@@ -131,6 +131,87 @@ test("on a phone, a card leaves the sentence, the ring and the logs in sight and
     assert.deepEqual(await hidden(page, { also: [".story .headline", ".inspector .actions > :first-child"] }), [], size);
     assert.deepEqual(await box(person.ring), ring, size);
     await person.selectNothing();
+  }
+});
+
+/** Upright phones between the bars of their browsers, and two phones on their sides. */
+const PHONES = ["375×553", "360×560", "360×590", "375×629", "360×640", "390×664", "412×700", "430×740", "667×331", "844×340"];
+const FIRST_ACTION = ".inspector > .actions > :first-child";
+
+/** Opens a first visit with a leader, in which the welcome takes a part of the window. */
+async function welcomed(t) {
+  const met = await meet(visit, t, "", { ...STILL, wishes: { first: true } });
+  await met.person.wait(1_000);
+  await met.page.getByRole("region", { name: "Welcome" }).waitFor();
+  return met;
+}
+
+/** Clicks the place of an element. Unlike `click()`, this neither scrolls to the element nor waits until nothing covers it. */
+async function tap(page, element) {
+  const { x, y } = await centre(element);
+  await page.mouse.click(x, y);
+  await painted(page);
+}
+
+/** Returns the reasons why the first action of the open card is out of sight. */
+async function hiddenAction(page) {
+  await page.locator(FIRST_ACTION).waitFor();
+  await painted(page);
+  return (await hidden(page, { also: [FIRST_ACTION] })).filter((flaw) => flaw.startsWith(FIRST_ACTION));
+}
+
+test("on a phone's first visit, a tapped server stays in its place, and its first action takes the next tap", async (t) => {
+  const { page, person } = await welcomed(t);
+  for (const size of PHONES) {
+    await resize(page, size);
+    const ring = await box(person.ring);
+
+    await tap(page, person.server("S3"));
+    assert.deepEqual(await hiddenAction(page), [], size);
+    assert.deepEqual(await box(person.ring), ring, size);
+
+    // The first action crashes a running server, and restarts a crashed one.
+    const { role } = await person.see("S3");
+    await tap(page, page.locator(FIRST_ACTION));
+    assert.notEqual((await person.see("S3")).role, role, size);
+
+    await tap(page, person.button("Close inspector"));
+    assert.equal(await person.inspector.count(), 0, size);
+  }
+});
+
+test("on a phone's first visit, the cards of a message, an entry and a link begin with their actions", async (t) => {
+  const { page, person } = await welcomed(t);
+  await person.button("Write").click();
+  const opens = {
+    message: () => person.shortcut("n"),
+    entry: () => tap(page, person.logGrid.getByRole("button", { name: /^S1 index 1,/ })),
+    link: () => person.link("S2", "S3").press("Enter"),
+  };
+
+  for (const size of PHONES) {
+    await resize(page, size);
+    for (const [card, open] of Object.entries(opens)) {
+      await open();
+      assert.deepEqual(await hiddenAction(page), [], `${size}, ${card}`);
+      await person.selectNothing();
+    }
+  }
+});
+
+test("on a phone, a server also shows its actions below the history, and in a comparison", async (t) => {
+  const reading = await welcomed(t);
+  await reading.person.showTab("History");
+  const comparing = await meet(visit, t, "#seed=42&at=1000&with=pre_vote:true");
+
+  for (const [name, { page, person }] of Object.entries({ reading, comparing })) {
+    await page.bringToFront();
+    for (const size of ["375×553", "390×664", "844×340"]) {
+      await resize(page, size);
+      await page.locator("#server-3").click();
+      assert.deepEqual(await hiddenAction(page), [], `${size}, ${name}`);
+      await person.selectNothing();
+    }
   }
 });
 

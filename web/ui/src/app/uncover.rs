@@ -1,16 +1,18 @@
 //! Brings a form, an answer or a tool into sight when it opens below the picture, as it does on a phone.
 //!
-//! The card of an object needs no scrolling, because its buttons appear right below the logs. The picture stays in its
-//! place then, so a second tap still hits the same link.
+//! Of an object's card, only the first row of actions must be in sight. That row usually fits right below the logs, so the
+//! picture stays in its place, and a second tap still hits the same link. Below a higher view, such as the diagram or a
+//! comparison, the page scrolls just far enough.
 
 use gloo_timers::callback::Timeout;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
 use crate::browser::document;
-use crate::state::Panels;
+use crate::browser::shape::shape;
+use crate::state::{Panels, Selection};
 
-/// Scrolls when the kind of the open panel changes.
+/// Scrolls when the kind of the open panel or the selection changes.
 #[hook]
 pub(super) fn use_uncover(panels: &Panels) {
     let shown = (panels.tool, panels.panel, panels.why.is_some(), panels.sheet.is_some());
@@ -18,15 +20,23 @@ pub(super) fn use_uncover(panels: &Panels) {
         let is_open = shown != (None, None, false, false);
 
         // The panel may be drawn a little later than the page.
-        let later = is_open.then(|| Timeout::new(0, reveal_panel));
+        let later = is_open.then(|| Timeout::new(0, || reveal(".inspector:not([hidden])")));
+        move || drop(later)
+    });
+
+    // An open answer stays in its place while its causes change the selection.
+    let card = (panels.selection != Selection::Nothing && panels.why.is_none()).then_some(panels.selection);
+    use_effect_with(card, |card| {
+        let may_be_hidden = card.is_some() && shape().small;
+        let later = may_be_hidden.then(|| Timeout::new(0, || reveal(".card-of-selection > .actions > *")));
         move || drop(later)
     });
 }
 
-fn reveal_panel() {
+fn reveal(selector: &str) {
     let nearest = ScrollIntoViewOptions::new();
     nearest.set_block(ScrollLogicalPosition::Nearest);
-    if let Ok(Some(panel)) = document().query_selector(".inspector:not([hidden])") {
-        panel.scroll_into_view_with_scroll_into_view_options(&nearest);
+    if let Ok(Some(element)) = document().query_selector(selector) {
+        element.scroll_into_view_with_scroll_into_view_options(&nearest);
     }
 }

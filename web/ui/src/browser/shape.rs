@@ -16,6 +16,8 @@ pub(crate) struct Shape {
     view: bool,
     /// Whether a lesson has room for the ring, the logs and a card beside each other.
     pub(crate) wide: bool,
+    /// Whether the window is as narrow or as low as a phone's. The cards and the branches are then partly out of sight.
+    pub(crate) small: bool,
     /// The size of the type: 1 on a laptop, and more on a wide screen or with large type.
     pub(crate) type_scale: f64,
     /// The pixels of the screen in a pixel of the page.
@@ -59,6 +61,7 @@ impl Shape {
             large: has("data-large"),
             view: has("data-view"),
             wide: matches("(min-width: 1100px)"),
+            small: matches("(max-width: 759px), (max-height: 520px)"),
             type_scale: type_scale(),
             sharp: if IN_BROWSER { within(window().device_pixel_ratio(), 1.0, 3.0) } else { 1.0 },
         }

@@ -59,7 +59,7 @@ pub(crate) fn Inspector(_: &Props) -> Html {
         Selection::Entry(entry) => entry_facts(&dispatch, state, entry),
     };
     html! {
-        <aside class="panel inspector open" aria-label="Inspector" tabindex="0">
+        <aside class="panel inspector open card-of-selection" aria-label="Inspector" tabindex="0">
             if let Some(told) = &state.panels.why {
                 <Answer told={Rc::clone(told)} />
             }
