@@ -47,7 +47,7 @@ test("a server that returns from a partition raises the term only without PreVot
   await person.reach(end);
   assert.ok((await terms(a)) > before + 1);
   assert.equal(await terms(b), beforeB, "the term stays the same");
-  assert.match(await strip(page).innerText(), /^(Up to [\d.]+ s: )?A changed its leader .*, and B kept S1 as its leader\./);
+  assert.match(await strip(page).innerText(), /^(Up to [\d.]+ s: )?A has elected a leader (twice|\d+ times), and B has elected a leader once\./);
 
   // The comparison links to the first difference.
   const parting = strip(page).getByRole("button", { name: /^Go to / }).first();

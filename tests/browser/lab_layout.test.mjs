@@ -238,6 +238,13 @@ test("a comparison fits a laptop with the story and the four buttons", async (t)
   const { page } = await meet(visit, t, "#seed=42&at=1000&with=pre_vote:true");
   await resize(page, "1280×720");
   assert.deepEqual(await hidden(page, { also: SENTENCE_AND_BUTTONS }), []);
+
+  const [left, right] = await Promise.all(["#server-2", "#b-server-5"].map((server) => box(page.locator(`${server} .rim`))));
+  assert.ok(right.x - left.x - left.width >= left.width, "another disc would fit between the rings");
+
+  await page.locator("#server-2").click();
+  assert.deepEqual(await hidden(page, { also: [...SENTENCE_AND_BUTTONS, FIRST_ACTION] }), []);
+  assert.deepEqual(await faults(page), []);
 });
 
 test("the reason for the headline leaves the sentence and the ring in sight, until the next action", async (t) => {

@@ -60,17 +60,23 @@ pub(crate) fn difference(before: &[Field], fields: &[Field], mistake: Option<Mis
     Difference { settings: changed.map(setting).collect(), mistakes: mistake.into_iter().collect() }
 }
 
-/// Sums up the comparison, from the winners of all elections: `A changed leader twice, B kept S1.`
+/// Sums up the comparison by counting the elections that had a winner. It says nothing about the current leaders, because
+/// a winner may have crashed or stepped down since.
 pub(crate) fn outcome(a: &[NodeId], b: &[NodeId]) -> String {
-    let [a, b] = [a, b].map(|winners| match (winners, winners.windows(2).filter(|two| two[0] != two[1]).count()) {
-        ([], _) => "has no leader yet".to_owned(),
-        ([leader], _) => format!("kept {leader} as its leader"),
-        ([leader, ..], 0) => format!("had to elect {leader} again"),
-        (_, 1) => "changed its leader once".to_owned(),
-        (_, 2) => "changed its leader twice".to_owned(),
-        (_, changes) => format!("changed its leader {changes} times"),
-    });
-    if a == b { format!("No difference in leaders: each cluster {a}.") } else { format!("A {a}, and B {b}.") }
+    let elected = |winners: &[NodeId]| match winners.len() {
+        0 => "has not elected a leader yet".to_owned(),
+        1 => "has elected a leader once".to_owned(),
+        2 => "has elected a leader twice".to_owned(),
+        count => format!("has elected a leader {count} times"),
+    };
+
+    if a.len() != b.len() {
+        format!("A {}, and B {}.", elected(a), elected(b))
+    } else if a.is_empty() {
+        "Neither cluster has elected a leader yet.".to_owned()
+    } else {
+        format!("Each cluster {}.", elected(a))
+    }
 }
 
 /// Returns advice for a comparison with PreVote alone.
@@ -142,12 +148,19 @@ mod tests {
     }
 
     #[test]
-    fn the_outcome_counts_changes_of_the_leader() {
-        let [one, two] = [NodeId(1), NodeId(2)];
-        assert_eq!(outcome(&[one, two, one], &[one]), "A changed its leader twice, and B kept S1 as its leader.");
-        assert_eq!(outcome(&[one, one], &[one]), "A had to elect S1 again, and B kept S1 as its leader.");
-        assert_eq!(outcome(&[one, one, two], &[one]), "A changed its leader once, and B kept S1 as its leader.");
-        assert_eq!(outcome(&[], &[]), "No difference in leaders: each cluster has no leader yet.");
+    fn the_outcome_counts_elections_and_names_no_leader() {
+        let cases: [(&[u64], &[u64], &str); 6] = [
+            (&[], &[], "Neither cluster has elected a leader yet."),
+            (&[1], &[1], "Each cluster has elected a leader once."),
+            (&[1, 2], &[1, 3], "Each cluster has elected a leader twice."),
+            (&[1], &[], "A has elected a leader once, and B has not elected a leader yet."),
+            (&[1, 1], &[1], "A has elected a leader twice, and B has elected a leader once."),
+            (&[1], &[1, 2, 1], "A has elected a leader once, and B has elected a leader 3 times."),
+        ];
+        for (a, b, expected) in cases {
+            let [a, b] = [a, b].map(|winners| Vec::from_iter(winners.iter().copied().map(NodeId)));
+            assert_eq!(outcome(&a, &b), expected);
+        }
     }
 
     #[test]

@@ -26,7 +26,7 @@ use self::caption::Caption;
 use self::reading::{Frame, Reading};
 use crate::facts::names;
 use crate::facts::traffic::{is_quiet, server_at};
-use crate::state::LiveRun;
+use crate::state::{LiveRun, Side};
 
 /// The real seconds for the longest election timeout, while somebody waits and in an idle cluster. At a quicker idle
 /// speed, heartbeats would flicker, and the label of a commit would be gone before anybody has read it.
@@ -96,8 +96,9 @@ pub(crate) struct Pace {
     watched: [f64; 2],
     /// The real seconds for which the run has played since the visitor's last action.
     since_action: f64,
-    /// One for each cluster of a comparison.
-    readings: [Reading; 2],
+    /// The cluster of a comparison whose headline is on the stage.
+    side: Side,
+    reading: Reading,
     pub(super) caption: Caption,
 }
 
@@ -111,9 +112,25 @@ impl Pace {
         self.since_action = 0.0;
     }
 
-    /// Whether the visitor has had the time to read the headlines.
+    /// Follows the headline of this cluster of a comparison. Its sentence is new to the visitor.
+    pub(super) fn follow(&mut self, side: Side) {
+        if side != self.side {
+            self.side = side;
+            self.reading = Reading::default();
+        }
+    }
+
+    /// Returns the cluster whose headline is on the stage.
+    fn told<'a>(&self, run: &'a LiveRun) -> &'a LiveRun {
+        match &run.other {
+            Some(other) if self.side == Side::B => &other.state.run,
+            _ => run,
+        }
+    }
+
+    /// Whether the visitor has had the time to read the headline.
     pub(super) fn has_read(&self, run: &LiveRun) -> bool {
-        self.readings.iter().zip(run.clusters()).all(|(reading, run)| reading.is_done(run))
+        self.reading.is_done(self.told(run))
     }
 
     /// Returns the simulated time for a frame that begins at `now`, and takes `real` time. `next_fault` is the time of the
@@ -163,9 +180,8 @@ impl Pace {
         }
 
         let frame = Frame { now, real, quick, version: run.version, next_fault };
-        let limits =
-            self.readings.iter_mut().zip(run.clusters()).filter_map(|(reading, run)| reading.limit(run, frame));
-        limits.fold(step, Duration::min)
+        let told = self.told(run);
+        self.reading.limit(told, frame).map_or(step, |limit| limit.min(step))
     }
 }
 

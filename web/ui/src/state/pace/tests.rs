@@ -8,8 +8,10 @@ use raftarium_sim::{ClientId, Command, Op, RequestStatus, Setup, Timeline, View}
 
 use crate::facts::names::leader;
 use crate::fixture::{after, at};
+use crate::state::headline::{new_part, words};
 use crate::state::lab::tools::Order;
-use crate::state::{PlaybackAction, RunAction, State};
+use crate::state::pace::reading::WORDS_PER_SECOND;
+use crate::state::{PanelAction, PlaybackAction, RunAction, Side, State};
 
 const FRAME_MS: u64 = 40;
 
@@ -165,6 +167,60 @@ fn retries_to_a_crashed_server_do_not_slow_the_run() {
     watcher.write();
     watcher.until(is_answered);
     assert!(watcher.watch(4_000) >= idle * 9 / 10);
+}
+
+/// Returns a comparison with PreVote in which the visitor has just split the network, and reads the headline of `side`.
+fn split_comparison(side: Side) -> Watcher {
+    let compare = RunAction::Compare("pre_vote:true".parse().expect("a difference"));
+    let actions = [at(1_000), compare.into(), PanelAction::LookInto(side).into()];
+    let mut watcher = Watcher(after(Watcher::of(42).0, actions));
+    watcher.watch(4_000);
+    watcher.act(Command::Partition { groups: vec![vec![NodeId(1), NodeId(2)]] });
+    watcher
+}
+
+#[test]
+fn a_comparison_leaves_time_to_read_the_visible_headline() {
+    for side in [Side::A, Side::B] {
+        let mut watcher = split_comparison(side);
+        let headline = |watcher: &Watcher| Rc::clone(&watcher.0.shown().run.headline.line);
+
+        let (mut shown, mut unread_ms, mut changes) = (headline(&watcher), 0.0, 0);
+        for _ in 0..25_000 / FRAME_MS {
+            watcher.watch(FRAME_MS);
+            unread_ms -= FRAME_MS as f64;
+
+            let line = headline(&watcher);
+            let new_words = words(new_part(&line, &shown));
+            if new_words > 0 {
+                assert!(unread_ms <= FRAME_MS as f64, "{side:?}: “{}” needs {unread_ms} ms more", shown.text);
+                unread_ms = 1_000.0 * new_words as f64 / WORDS_PER_SECOND;
+                changes += 1;
+            }
+            shown = line;
+        }
+        assert!(changes >= 2, "{side:?}");
+    }
+}
+
+#[test]
+fn a_comparison_does_not_wait_for_the_hidden_headline() {
+    let words_shown = |state: &State| Vec::from_iter(state.run.clusters().map(|run| run.headline.words_shown));
+    let is_reading = |state: &State| state.playback.is_reading(&state.run);
+
+    let mut watcher = split_comparison(Side::A);
+    let mut hidden_changes = 0;
+    for _ in 0..25_000 / FRAME_MS {
+        let (before, was_reading) = (words_shown(&watcher.0), is_reading(&watcher.0));
+        watcher.watch(FRAME_MS);
+
+        let now = words_shown(&watcher.0);
+        if !was_reading && now[0] == before[0] && now[1] != before[1] {
+            assert!(!is_reading(&watcher.0));
+            hidden_changes += 1;
+        }
+    }
+    assert!(hidden_changes > 0, "in some frame, only the headline of B has changed");
 }
 
 #[test]

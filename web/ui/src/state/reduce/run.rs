@@ -39,6 +39,7 @@ impl State {
         let stop = self.place.next_stop();
         let before = Rc::clone(&self.run.view);
 
+        self.playback.pace.follow(self.panels.side);
         let text = if self.has_simple_picture() { Text::Caption } else { Text::Headline };
         let step = match self.place.attack().map(|attack| attack.pace(self.playback.now)) {
             Some(per_second) => Duration::from_micros(micros.saturating_mul(per_second.as_micros() as u64) / 1_000_000),
