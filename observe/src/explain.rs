@@ -9,7 +9,7 @@
 //! | `read` | opens archives and exports, and turns log lines into facts |
 //! | `timeline` | finds the servers, the offsets of their clocks, the leaders and the outages |
 //! | `diagnose` | finds the cause of each outage, and decides how certain that cause is |
-//! | `remedy` | writes the steps for the operator, also for `raftarium advise` |
+//! | `remedy` | writes the steps for the operator, but none that change the members |
 //! | `report` | formats the answer, and can hide the names in it |
 //!
 //! `observe/tests/outages/answers.txt` has the true cause and our answer for each recording, so its

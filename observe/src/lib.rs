@@ -35,7 +35,7 @@ pub use explain::model::quote::Quote;
 pub use explain::model::step::Step;
 pub use explain::read::line::Level;
 pub use explain::read::{BadFile, Files, Log, Reading};
-pub use explain::remedy::survivors::{DataFault, Software, Survivor, recover, repair};
 pub use explain::report::steps::text as remedy_text;
 pub use explain::report::{Doing, Event, Lane, Outage, Report, Stretch, UnknownLogs, Why, explain};
 pub use moment::{Duration, Moment};
+pub use status::changes::{DataFault, Software, Survivor, recover, repair};

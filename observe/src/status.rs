@@ -5,19 +5,19 @@
 //!
 //! `paste` finds the rows, and `servers` merges them into one state for each server. `trouble` and `contradiction`
 //! judge the whole cluster, and `summary` words the result. None of this needs the list of members. The list only adds
-//! the voters, without which no step may change data or members. `replacement` has the steps for damaged members.
+//! the voters, without which no step may change data or members. `changes` has these steps.
 
+pub(crate) mod changes;
 mod contradiction;
 mod paste;
-mod replacement;
 mod servers;
 mod summary;
 mod text;
 mod trouble;
 
+pub use changes::replacement;
 pub use contradiction::Contradiction;
 use paste::Paste;
-pub use replacement::replacement;
 pub use servers::{Server, State};
 pub use summary::Summary;
 pub use text::{is_control, plain};

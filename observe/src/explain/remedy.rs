@@ -6,25 +6,24 @@
 //! a remedy out.
 //!
 //! No remedy for logs adds or removes a member, or rebuilds a cluster, because logs don't reliably show today's members.
-//! `referral` names `raftarium advise` instead, or else the maker's manual. That command gets its plans from
-//! `survivors`.
+//! `referral` names `raftarium advise` instead, or else the maker's manual. That command's plans are in
+//! `status::changes`, which builds them with the same `plan`.
 //!
 //! The first step makes sense without the others, because a short answer shows only this one. Stopping and starting a
 //! server depends on the installation, so these steps have no command. Their first sentence has a fixed form:
 //! `Stop a and b.`, `Start a.`, `Restart a with --flag=value.`
 
 mod advice;
-mod check;
-mod cluster;
+pub(crate) mod check;
+pub(crate) mod cluster;
 mod damage;
-mod etcd;
-mod hashicorp;
+pub(crate) mod etcd;
+pub(crate) mod hashicorp;
 mod machine;
 mod network;
-mod plan;
+pub(crate) mod plan;
 mod referral;
-mod shell;
-pub(crate) mod survivors;
+pub(crate) mod shell;
 #[cfg(test)]
 mod tests;
 mod timeouts;

@@ -9,9 +9,9 @@ use super::shell::{Command, sh};
 use crate::explain::model::fault::Member;
 use crate::explain::model::system::System;
 
-pub(super) struct Check {
-    pub(super) text: String,
-    pub(super) commands: Vec<Command>,
+pub(crate) struct Check {
+    pub(crate) text: String,
+    pub(crate) commands: Vec<Command>,
 }
 
 /// Returns the check whether the servers `who` have bad data.
@@ -25,14 +25,8 @@ pub(super) fn fault(cluster: &Cluster<'_>, who: &str) -> Check {
     ask_each(cluster, &format!("Check the fault of {who}"), stop)
 }
 
-/// Returns the check whether the cluster still lacks a leader.
-pub(super) fn outage(cluster: &Cluster<'_>) -> Check {
-    let stop = "If a majority of the voters has a leader and your data, stop here";
-    ask_each(cluster, "Check that the cluster is still down", stop)
-}
-
 /// Returns the check whether the data of etcd's members differs.
-pub(super) fn hashes(cluster: &Cluster<'_>) -> Check {
+pub(crate) fn hashes(cluster: &Cluster<'_>) -> Check {
     Check {
         text: "Check that the servers' data differs: compare their hashes while no client writes. If all agree, stop \
                here, and only clear any alarm. If no majority agrees, only a snapshot helps."
@@ -49,17 +43,17 @@ pub(super) fn alarm(cluster: &Cluster<'_>) -> Check {
     }
 }
 
-fn ask_each(cluster: &Cluster<'_>, claim: &str, stop: &str) -> Check {
-    let mut commands: Vec<Command> = cluster.members.iter().filter_map(|member| state(cluster, member)).collect();
+pub(crate) fn ask_each(cluster: &Cluster<'_>, claim: &str, stop: &str) -> Check {
+    let mut commands: Vec<Command> = cluster.members.iter().filter_map(|member| state(cluster, Some(member))).collect();
     commands.dedup();
 
     Check { text: format!("{claim}: ask each server for its state. {stop}."), commands }
 }
 
 /// Returns a command that shows a member's leader and Raft index. It works without a leader.
-fn state(cluster: &Cluster<'_>, member: &Member) -> Option<Command> {
+pub(crate) fn state(cluster: &Cluster<'_>, member: Option<&Member>) -> Option<Command> {
     Some(match cluster.system {
-        System::Etcd => etcdctl(cluster, Some(member)).and(" endpoint status --write-out=table", &[]),
+        System::Etcd => etcdctl(cluster, member).and(" endpoint status --write-out=table", &[]),
         System::Consul => sh("consul info", &[]),
         System::Nomad => sh("nomad agent-info", &[]),
         System::Vault => sh("vault status", &[]),

@@ -24,9 +24,9 @@ pub(super) enum Host {
 }
 
 /// A cluster with its fault.
-pub(super) struct Cluster<'a> {
+pub(crate) struct Cluster<'a> {
     pub(super) fault: &'a Fault,
-    pub(super) system: System,
+    pub(crate) system: System,
     pub(super) settings: Settings,
     pub(super) members: &'a [Member],
     pub(super) host: Host,
@@ -43,7 +43,7 @@ pub(super) struct Cluster<'a> {
 }
 
 impl<'a> Cluster<'a> {
-    pub(super) fn new(fault: &'a Fault, situation: &'a Situation) -> Self {
+    pub(crate) fn new(fault: &'a Fault, situation: &'a Situation) -> Self {
         let members = &situation.members;
         // Servers that have split off take writes, too.
         let is_split = matches!(fault, Fault::EmptyMajority | Fault::Forced)
@@ -72,7 +72,7 @@ impl<'a> Cluster<'a> {
         self.release.is_at_least(release)
     }
 
-    pub(super) fn those(&self, wanted: impl Fn(&Member) -> bool) -> Vec<&'a Member> {
+    pub(crate) fn those(&self, wanted: impl Fn(&Member) -> bool) -> Vec<&'a Member> {
         self.members.iter().filter(|member| wanted(member)).collect()
     }
 
@@ -138,7 +138,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Returns the folder that holds a server's data.
-    pub(super) fn data(&self, member: &Member) -> Word {
+    pub(crate) fn data(&self, member: &Member) -> Word {
         match &self.host {
             Host::K3s { folder } => folder.plus("/db"),
             _ => folder(member, "data-dir").unwrap_or_else(|| Word::own("DATA_DIR")),
@@ -161,7 +161,7 @@ fn host(members: &[Member]) -> Host {
     k3s.unwrap_or(if is_kubeadm { Host::Kubeadm } else { Host::Plain })
 }
 
-pub(super) fn setting<'a>(member: &'a Member, name: &str) -> Option<&'a str> {
+pub(crate) fn setting<'a>(member: &'a Member, name: &str) -> Option<&'a str> {
     member.settings.get(name).map(String::as_str).filter(|value| !value.is_empty())
 }
 
@@ -187,12 +187,12 @@ pub(super) fn has(members: &[&Member], member: &Member) -> bool {
     members.iter().any(|one| std::ptr::eq(*one, member))
 }
 
-pub(super) fn name(member: &Member) -> String {
+pub(crate) fn name(member: &Member) -> String {
     if member.name == THIS_SERVER { member.name.clone() } else { Word::label(&member.name).to_string() }
 }
 
 /// Returns `a, b and c`.
-pub(super) fn names(members: &[&Member]) -> String {
+pub(crate) fn names(members: &[&Member]) -> String {
     let names: Vec<String> = members.iter().map(|member| name(member)).collect();
     if names.is_empty() {
         return "the affected servers".to_owned();

@@ -1,10 +1,10 @@
 //! The remedies that only etcd needs: for its alarms, and for its registered addresses.
 
 mod quota;
-pub(super) mod values;
+pub(crate) mod values;
 
 pub(super) use self::quota::quota;
-pub(super) use self::values::{etcdctl, flags};
+pub(crate) use self::values::{etcdctl, flags};
 use self::values::{id, listener, peer_url, registered};
 use super::advice::RESUME;
 use super::cluster::{Cluster, Host, host_name, name, names};
@@ -14,7 +14,7 @@ use super::{check, referral};
 use crate::explain::model::fault::{Fault, Health, Member};
 
 /// Returns the commands that ask `via` for the leader and the members.
-pub(super) fn members(cluster: &Cluster<'_>, via: Option<&Member>) -> [Command; 2] {
+pub(crate) fn members(cluster: &Cluster<'_>, via: Option<&Member>) -> [Command; 2] {
     [" endpoint health", " member list"].map(|rest| etcdctl(cluster, via).and(rest, &[]))
 }
 

@@ -9,16 +9,16 @@ use crate::explain::model::system::System;
 
 /// The commands and settings of one program.
 #[derive(Clone, Copy)]
-pub(super) struct Tool {
+pub(crate) struct Tool {
     /// Lists the members.
-    pub(super) list: &'static str,
+    pub(crate) list: &'static str,
     /// The place of a server's ID.
-    pub(super) id: &'static str,
+    pub(crate) id: &'static str,
     /// The setting with the address for other servers.
     advertise: &'static str,
 }
 
-pub(super) fn tool(system: System) -> Option<Tool> {
+pub(crate) fn tool(system: System) -> Option<Tool> {
     Some(match system {
         System::Consul => Tool {
             list: "consul operator raft list-peers -stale",

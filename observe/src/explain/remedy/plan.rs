@@ -16,8 +16,8 @@ use crate::explain::model::system::System;
 const UNLESS_RECOVERED: &str = "Stop here if the cluster has since been recovered by force or from a snapshot: the old \
                                 data would form a second cluster.";
 
-pub(super) struct Plan<'a> {
-    pub(super) cluster: &'a Cluster<'a>,
+pub(crate) struct Plan<'a> {
+    pub(crate) cluster: &'a Cluster<'a>,
     steps: Vec<Step>,
     /// The servers that these steps have stopped, and not started again.
     stopped: BTreeSet<String>,
@@ -25,11 +25,11 @@ pub(super) struct Plan<'a> {
 }
 
 impl<'a> Plan<'a> {
-    pub(super) fn new(cluster: &'a Cluster<'a>) -> Self {
+    pub(crate) fn new(cluster: &'a Cluster<'a>) -> Self {
         Self { cluster, steps: Vec::new(), stopped: BTreeSet::new(), copied: BTreeSet::new() }
     }
 
-    pub(super) fn finish(self) -> Vec<Step> {
+    pub(crate) fn finish(self) -> Vec<Step> {
         self.steps
     }
 
@@ -37,24 +37,24 @@ impl<'a> Plan<'a> {
         self.steps.push(step);
     }
 
-    pub(super) fn check(&mut self, check: Check) {
+    pub(crate) fn check(&mut self, check: Check) {
         self.run(&[], check.text, check.commands);
     }
 
     /// Adds a harmless step for no particular server.
-    pub(super) fn say(&mut self, text: impl Into<String>) {
+    pub(crate) fn say(&mut self, text: impl Into<String>) {
         self.run(&[], text, []);
     }
 
     /// Adds a harmless step.
-    pub(super) fn run(&mut self, on: &[&Member], text: impl Into<String>, commands: impl IntoIterator<Item = Command>) {
+    pub(crate) fn run(&mut self, on: &[&Member], text: impl Into<String>, commands: impl IntoIterator<Item = Command>) {
         let server = if let [member] = on { Some(member.name.clone()) } else { None };
         let commands = commands.into_iter().map(Command::into_line).collect();
         self.steps.push(Step { server, commands, ..Step::new(text.into().trim_end()) });
     }
 
     /// Adds a harmless step that begins with `On a and b, `.
-    pub(super) fn on(&mut self, members: &[&Member], action: &str, commands: &[&'static str]) {
+    pub(crate) fn on(&mut self, members: &[&Member], action: &str, commands: &[&'static str]) {
         self.run(members, format!("On {}, {action}", names(members)), commands.iter().map(|line| sh(line, &[])));
     }
 
@@ -66,7 +66,7 @@ impl<'a> Plan<'a> {
     }
 
     /// Adds a step that removes or forces something, after the copy of the servers' data.
-    pub(super) fn risk(
+    pub(crate) fn risk(
         &mut self,
         on: &[&Member],
         text: impl Into<String>,
@@ -82,7 +82,7 @@ impl<'a> Plan<'a> {
     }
 
     /// Stops servers, even if the logs say that they don't run: systemd and kubelet start them again and again.
-    pub(super) fn stop(&mut self, members: &[&Member], why: &str) {
+    pub(crate) fn stop(&mut self, members: &[&Member], why: &str) {
         let is_first = self.stopped.is_empty() && self.copied.is_empty();
         let how = match self.cluster.host {
             Host::Kubeadm if is_first => "To stop etcd, move etcd.yaml out of /etc/kubernetes/manifests. ",
@@ -97,7 +97,7 @@ impl<'a> Plan<'a> {
     }
 
     /// Stops servers and copies their data, unless earlier steps did.
-    pub(super) fn copy(&mut self, members: &[&Member]) {
+    pub(crate) fn copy(&mut self, members: &[&Member]) {
         let cluster = self.cluster;
         let mut members = members.to_vec();
         members.retain(|member| !self.copied.contains(&member.name));
@@ -115,7 +115,7 @@ impl<'a> Plan<'a> {
     }
 
     /// Starts servers. `with` continues the sentence: ` with --flag=value`.
-    pub(super) fn start(&mut self, members: &[&Member], with: &str, note: &str) {
+    pub(crate) fn start(&mut self, members: &[&Member], with: &str, note: &str) {
         self.stopped.retain(|name| members.iter().all(|member| member.name != *name));
         self.run(members, format!("Start {}{with}. {note}", names(members)), []);
     }
@@ -174,7 +174,7 @@ impl<'a> Plan<'a> {
         }
     }
 
-    pub(super) fn unseal(&mut self, members: &[&Member], note: &str) {
+    pub(crate) fn unseal(&mut self, members: &[&Member], note: &str) {
         if self.cluster.system == System::Vault {
             let action = format!("unseal Vault, unless it unseals itself. Repeat the command for each key. {note}");
             self.on(members, &action, &["vault operator unseal"]);

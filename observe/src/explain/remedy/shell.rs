@@ -4,37 +4,37 @@ use std::fmt;
 
 /// A value, which is quoted when it is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Word(String);
+pub(crate) struct Word(String);
 
 impl Word {
     /// Returns a value from a log, unless it is empty, looks like an option, or has characters that quotes don't tame.
-    pub(super) fn new(value: &str) -> Option<Self> {
+    pub(crate) fn new(value: &str) -> Option<Self> {
         let is_usable = !value.is_empty() && !value.starts_with(['-', '=']) && value.chars().all(is_tame);
         is_usable.then(|| Self(value.to_owned()))
     }
 
     /// Returns our own word, such as the capitals that stand for a missing value.
-    pub(super) fn own(word: &'static str) -> Self {
+    pub(crate) fn own(word: &'static str) -> Self {
         Self(word.to_owned())
     }
 
     /// Returns a value from a log, or else the word in capitals that stands for it.
-    pub(super) fn or(value: Option<&str>, missing: &'static str) -> Self {
+    pub(crate) fn or(value: Option<&str>, missing: &'static str) -> Self {
         value.and_then(Self::new).unwrap_or_else(|| Self::own(missing))
     }
 
     /// Returns a name for a sentence, in which it must not pass for a part of our text.
-    pub(super) fn label(name: &str) -> Self {
+    pub(crate) fn label(name: &str) -> Self {
         Self(name.chars().map(|c| if is_tame(c) { c } else { '?' }).collect())
     }
 
     /// Appends our own text, such as a path inside a folder.
-    pub(super) fn plus(&self, end: &'static str) -> Self {
+    pub(crate) fn plus(&self, end: &'static str) -> Self {
         Self(self.0.clone() + end)
     }
 
     /// Returns the value without quotes.
-    pub(super) fn raw(&self) -> &str {
+    pub(crate) fn raw(&self) -> &str {
         &self.0
     }
 }
@@ -57,16 +57,16 @@ impl fmt::Display for Word {
 
 /// A line for a shell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Command(String);
+pub(crate) struct Command(String);
 
 /// Returns a command, with the words in place of `{}`.
-pub(super) fn sh(template: &'static str, words: &[&Word]) -> Command {
+pub(crate) fn sh(template: &'static str, words: &[&Word]) -> Command {
     Command(String::new()).and(template, words)
 }
 
 impl Command {
     /// Appends more text, with the words in place of `{}`.
-    pub(super) fn and(mut self, template: &'static str, words: &[&Word]) -> Self {
+    pub(crate) fn and(mut self, template: &'static str, words: &[&Word]) -> Self {
         debug_assert_eq!(template.matches("{}").count(), words.len(), "{template}");
         let mut words = words.iter();
         for part in template.split("{}") {

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::survivors::{DataFault, Software, Survivor, recover, repair};
 use super::*;
 use crate::explain::model::fact::Failure;
 use crate::explain::model::fault::{Health, Manner, Member, Recovery};
@@ -10,6 +9,8 @@ use crate::explain::model::incident::Settings;
 use crate::explain::model::system::System;
 use crate::explain::report::steps::{paragraph, text};
 use crate::moment::Duration;
+use crate::status::replacement;
+use crate::{DataFault, Software, Survivor, recover, repair};
 
 const FAULTS: [Fault; 47] = {
     use Fault::*;
@@ -288,6 +289,7 @@ fn remedies_for_a_list_of_members_are_safe() {
 
             assert_laws(&Fault::Down, &situation, &recover(software, &servers));
             if states.len() > 1 {
+                assert_laws(&Fault::Damaged, &situation, &replacement(software, &servers[..1]));
                 assert_laws(&Fault::Damaged, &situation, &repair(DataFault::Differs, &servers));
             }
         }

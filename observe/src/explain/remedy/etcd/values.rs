@@ -5,7 +5,7 @@ use crate::explain::remedy::cluster::{Cluster, Host, host_name, setting};
 use crate::explain::remedy::shell::{Command, Word, sh};
 
 /// Returns flags of etcd for a sentence.
-pub(in crate::explain::remedy) fn flags(cluster: &Cluster<'_>, flags: &[(&'static str, Word)]) -> String {
+pub(crate) fn flags(cluster: &Cluster<'_>, flags: &[(&'static str, Word)]) -> String {
     let start = if matches!(cluster.host, Host::K3s { .. }) { "--etcd-arg=" } else { "--" };
     flags.iter().map(|(flag, value)| format!("{start}{flag}={value}")).collect::<Vec<_>>().join(" ")
 }
@@ -15,7 +15,7 @@ fn client(cluster: &Cluster<'_>) -> Command {
 }
 
 /// Returns the start of a command that asks a server.
-pub(in crate::explain::remedy) fn etcdctl(cluster: &Cluster<'_>, via: Option<&Member>) -> Command {
+pub(crate) fn etcdctl(cluster: &Cluster<'_>, via: Option<&Member>) -> Command {
     let url = via.and_then(|via| setting(via, "advertise-client-urls"));
     let command = client(cluster).and(" --endpoints={}", &[&Word::or(url, "CLIENT_URL")]);
     if !url.map_or_else(|| uses_tls(cluster), |url| url.contains("https://")) {
@@ -59,7 +59,7 @@ pub(super) fn listener(member: &Member, url: &Word) -> Word {
 }
 
 /// Returns the URL at which the others can reach a member.
-fn known_url(cluster: &Cluster<'_>, member: &Member) -> Option<Word> {
+pub(crate) fn known_url(cluster: &Cluster<'_>, member: &Member) -> Option<Word> {
     let url = |name| setting(member, name).and_then(Word::new);
     let (advertised, old) = (url("initial-advertise-peer-urls"), registered(cluster, member));
     let nowhere: &[&str] = match cluster.fault {
@@ -71,12 +71,6 @@ fn known_url(cluster: &Cluster<'_>, member: &Member) -> Option<Word> {
     advertised.into_iter().chain(url("listen-peer-urls")).find(is_new)
 }
 
-pub(in crate::explain::remedy) fn peer_url(cluster: &Cluster<'_>, member: &Member) -> Word {
+pub(crate) fn peer_url(cluster: &Cluster<'_>, member: &Member) -> Word {
     known_url(cluster, member).unwrap_or_else(|| Word::own("PEER_URL"))
-}
-
-/// Returns a member's part of `--initial-cluster`, which repeats the name for each URL.
-pub(in crate::explain::remedy) fn entry(cluster: &Cluster<'_>, member: &Member) -> Option<String> {
-    let (name, urls) = (setting(member, "name")?, known_url(cluster, member)?);
-    Some(urls.raw().split(',').map(|url| format!("{name}={url}")).collect::<Vec<_>>().join(","))
 }

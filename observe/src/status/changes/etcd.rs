@@ -1,10 +1,10 @@
 //! The procedures of etcd, from its guides "Runtime reconfiguration", "Disaster recovery" and "Data Corruption".
 
-use super::{Survivor, move_aside};
+use super::{Survivor, move_aside, renew};
 use crate::explain::model::fault::Member;
 use crate::explain::remedy::check;
-use crate::explain::remedy::cluster::{name, setting};
-use crate::explain::remedy::etcd::values::{entry, peer_url};
+use crate::explain::remedy::cluster::{Cluster, name, setting};
+use crate::explain::remedy::etcd::values::{known_url, peer_url};
 use crate::explain::remedy::etcd::{etcdctl, flags, members};
 use crate::explain::remedy::plan::Plan;
 use crate::explain::remedy::shell::{Word, sh};
@@ -50,13 +50,9 @@ fn force(plan: &mut Plan<'_>, member: &Member) {
 }
 
 /// Lets a stopped member join without its data. `present` has the members of the cluster, or is empty if unknown.
-fn rejoin(plan: &mut Plan<'_>, member: &Member, present: &[&Member]) {
+pub(super) fn rejoin(plan: &mut Plan<'_>, member: &Member, present: &[&Member]) {
     let cluster = plan.cluster;
-
-    // The data folder itself stays, because it is often a mount point.
-    let data = cluster.data(member);
-    let (old, aside) = (data.plus("/member"), data.plus(".old"));
-    move_aside(plan, member, sh("test ! -e {} || mv {} {}", &[&old, &old, &aside]));
+    move_aside(plan, member, &[cluster.data(member).plus("/member")]);
 
     let add = etcdctl(cluster, present.first().copied())
         .and(" member add {} --peer-urls={}", &[&own_name(member), &peer_url(cluster, member)]);
@@ -64,11 +60,15 @@ fn rejoin(plan: &mut Plan<'_>, member: &Member, present: &[&Member]) {
     plan.run(&[member], text, [add]);
 
     let entries: Option<Vec<String>> = present.iter().chain([&member]).map(|one| entry(cluster, one)).collect();
-    let list = entries.and_then(|entries| Word::new(&entries.join(",")));
-    let note = if list.is_none() { "The last command has printed INITIAL_CLUSTER." } else { "" };
+    let list = entries.filter(|_| !present.is_empty()).and_then(|entries| Word::new(&entries.join(",")));
+    let printed = if list.is_none() { "The last command has printed INITIAL_CLUSTER. " } else { "" };
     let list = list.unwrap_or_else(|| Word::own("INITIAL_CLUSTER"));
     let with = flags(cluster, &[("initial-cluster-state", Word::own("existing")), ("initial-cluster", list)]);
-    plan.start(&[member], &format!(" with {with}"), note);
+    plan.start(
+        &[member],
+        &format!(" with {with}"),
+        &format!("{printed}Take --force-new-cluster out of its settings first."),
+    );
 }
 
 /// Replaces the member whose data differs. The check prints the hashes, which tell it from the others.
@@ -83,16 +83,17 @@ pub(super) fn corruption(plan: &mut Plan<'_>) {
          another one. These steps call it ODD_SERVER, and CLIENT_URL is another server's.",
     );
     plan.copy(&[&odd]);
-
-    plan.run(&[], "Read the id of ODD_SERVER.", [ask(" member list")]);
-    let (text, loses) =
-        ("Remove ODD_SERVER from the cluster, if the list has it.", "the vote of ODD_SERVER, until it joins again");
-    plan.risk(&[&odd], text, [ask(" member remove MEMBER_ID")], loses);
-    rejoin(plan, &odd, &[]);
+    renew(plan, &[&odd]);
 
     plan.run(&[], "When all hashes agree, clear any alarm.", [" endpoint hashkv --cluster", " alarm disarm"].map(ask));
 }
 
 fn own_name(member: &Member) -> Word {
     Word::or(setting(member, "name"), "NAME")
+}
+
+/// Returns a member's part of `--initial-cluster`, which repeats the name for each URL.
+fn entry(cluster: &Cluster<'_>, member: &Member) -> Option<String> {
+    let (name, urls) = (setting(member, "name")?, known_url(cluster, member)?);
+    Some(urls.raw().split(',').map(|url| format!("{name}={url}")).collect::<Vec<_>>().join(","))
 }

@@ -48,19 +48,18 @@ fn peer(member: &Member) -> serde_json::Value {
 }
 
 /// Lets a stopped member join without its data.
-fn rejoin(plan: &mut Plan<'_>, member: &Member) {
+pub(super) fn rejoin(plan: &mut Plan<'_>, member: &Member) {
     let cluster = plan.cluster;
-    let data = cluster.data(member);
-    let (raft, old) = (raft_folder(cluster, member), data.plus(".old"));
+    let raft = raft_folder(cluster, member);
 
     if cluster.system == System::Vault {
-        move_aside(plan, member, sh("mkdir {} && mv {} {} {}", &[&old, &raft, &data.plus("/vault.db"), &old]));
+        move_aside(plan, member, &[raft, cluster.data(member).plus("/vault.db")]);
         plan.start(&[member], "", "Don't initialize it.");
         let join = "vault operator raft join LEADER_API_URL";
         plan.on(&[member], "join the cluster, unless retry_join does it.", &[join]);
         plan.unseal(&[member], "");
     } else {
-        move_aside(plan, member, sh("mkdir {} && mv {} {}", &[&old, &raft, &old]));
+        move_aside(plan, member, &[raft]);
         plan.start(&[member], "", "Its bootstrap_expect must not be 1.");
         let join =
             if cluster.system == System::Consul { "consul join OTHER_HOST" } else { "nomad server join OTHER_HOST" };
