@@ -22,4 +22,4 @@ export const isHidden = (element) =>
   element.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) === false;
 
 // Returns the classes with the colour of a term. Repeated colours are hatched.
-export const termClass = (term) => `t t${term && ((term - 1) % 7) + 1}${term > 7 ? " hatched" : ""}`;
+export const termClass = (term) => `t t${term && ((term - 1) % 8) + 1}${term > 8 ? " hatched" : ""}`;

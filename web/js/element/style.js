@@ -17,12 +17,13 @@ export const STYLE = `
 .t{--by-day:color-mix(in oklab,var(--term) 30%,#fff);--by-night:color-mix(in oklab,var(--term) 34%,#181d23);--tint:light-dark(var(--by-day),var(--by-night))}
 .t0{--term:var(--grey);--edge:var(--grey);--deep:light-dark(#4a525b,#b4bdc6)}
 .t1{--term:#56b4e9;--edge:light-dark(#4992bd,#56b4e9);--deep:light-dark(#0f6499,#74c4f2)}
-.t2{--term:#e69f00;--edge:light-dark(#b68121,#e69f00);--deep:light-dark(#8f5a00,#f2b330)}
+.t2{--term:#e69f00;--edge:light-dark(#b68121,#e8a900);--deep:light-dark(#8f5a00,#f2b330)}
 .t3{--term:#009e73;--edge:light-dark(#009e73,#14b387);--deep:light-dark(#006b4e,#3cc9a0)}
 .t4{--term:#cc79a7;--edge:light-dark(#bf729e,#d98db7);--deep:light-dark(#963a6c,#e6a1c8)}
-.t5{--term:#0072b2;--edge:light-dark(#0072b2,#3f8fd0);--deep:light-dark(#123f85,#6aa8e6)}
-.t6{--term:#8b7fd1;--edge:light-dark(#7a6cc4,#a397ea);--deep:light-dark(#5545a8,#b5abf2)}
-.t7{--term:#9a8f2e;--edge:light-dark(#857a1f,#bdb045);--deep:light-dark(#655c0e,#cdc15a)}
+.t5{--term:#7445f5;--edge:light-dark(#7445f5,#9678ff);--deep:light-dark(#5a2fd0,#a58cff)}
+.t6{--term:#a6d608;--edge:light-dark(#759700,#a6d608);--deep:light-dark(#527700,#bfe83c)}
+.t7{--term:#7d5a3c;--edge:light-dark(#7d5a3c,#a88a6e);--deep:light-dark(#4d3626,#d9c8b4)}
+.t8{--term:#e01fe0;--edge:light-dark(#c81fd0,#ee55ee);--deep:light-dark(#a300b0,#f56bf5)}
 p{margin:0}
 [role=alert],.unread{color:var(--bad)}
 .say{display:grid;font-size:clamp(1em,4cqw,1.2em)}
@@ -76,6 +77,7 @@ u{display:block;height:6px;margin:0 12%}
 u[title]{border-right:2px solid var(--ink);background:repeating-linear-gradient(90deg,var(--back) 0 2px,#0000 0 calc(100%/var(--needed))),linear-gradient(90deg,var(--ink) calc(100%*var(--has)/var(--needed)),var(--line) 0)}
 i{font-size:1.1em;font-style:normal;font-weight:700}
 .committed{border-style:solid;background:var(--tint)}
+.hatched{--strong:color-mix(in oklab,var(--term) 62%,#fff);--stripe:light-dark(var(--strong),#101418);background-image:repeating-linear-gradient(45deg,var(--stripe) 0 4px,transparent 4px 10px)}
 .unsaved{border-style:dotted}
 .doomed{background:linear-gradient(to top left,#0000 calc(50% - 1.2px),var(--dim),#0000 calc(50% + 1.2px))}
 .safe:before,.unknown:before{content:"?";position:absolute;top:1px;right:1px;width:9px;height:10px;font:700 11px/1 system-ui}

@@ -26,7 +26,8 @@ const COLUMN_MIN: usize = 26;
 const SAMPLE: Area = Area { x: 0, y: 0, width: 18, height: 14 };
 
 /// The colours of the terms from 1 on, as in `base.css`.
-const TERM_COLOURS: [&str; 7] = ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#0072b2", "#8b7fd1", "#9a8f2e"];
+const TERM_COLOURS: [&str; 8] =
+    ["#56b4e9", "#e69f00", "#009e73", "#cc79a7", "#7445f5", "#a6d608", "#7d5a3c", "#e01fe0"];
 pub(super) const GREY: &str = "#838b94";
 const RED: &str = "#d9480f";
 

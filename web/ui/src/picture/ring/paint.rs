@@ -33,7 +33,7 @@ pub(crate) struct Palette {
 
 impl Palette {
     /// The CSS classes that define the colours: first those of the terms, then the others.
-    pub(crate) const CLASSES: [&'static str; 13] = [
+    pub(crate) const CLASSES: [&'static str; 14] = [
         "t0",
         "t1",
         "t2",
@@ -42,6 +42,7 @@ impl Palette {
         "t5",
         "t6",
         "t7",
+        "t8",
         "panel-colour",
         "line-colour",
         "bad-colour",
@@ -61,7 +62,7 @@ impl Palette {
     }
 
     /// The index of the accent colour, which marks commands and the selection.
-    pub(crate) const ACCENT: usize = 11;
+    pub(crate) const ACCENT: usize = 12;
 
     /// Returns the colour at an index of [`Self::CLASSES`].
     pub(crate) fn colour(&self, at: usize) -> &str {
@@ -77,15 +78,15 @@ impl Palette {
     }
 
     pub(crate) fn panel(&self) -> &str {
-        &self.colours[8]
-    }
-
-    pub(crate) fn line(&self) -> &str {
         &self.colours[9]
     }
 
-    pub(crate) fn bad(&self) -> &str {
+    pub(crate) fn line(&self) -> &str {
         &self.colours[10]
+    }
+
+    pub(crate) fn bad(&self) -> &str {
+        &self.colours[11]
     }
 
     pub(crate) fn accent(&self) -> &str {
@@ -93,7 +94,7 @@ impl Palette {
     }
 
     pub(crate) fn ink(&self) -> &str {
-        &self.colours[12]
+        &self.colours[13]
     }
 }
 
