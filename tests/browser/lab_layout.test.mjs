@@ -215,6 +215,30 @@ test("on a phone, a server also shows its actions below the history, and in a co
   }
 });
 
+test("on a phone, a notice leaves the tabs and the buttons in sight", async (t) => {
+  const { page, person } = await meet(visit, t);
+  for (const size of ["375×553", "390×664", "390×844"]) {
+    await resize(page, size);
+    for (let write = 0; write < 4; write++) await person.button("Write").click();
+
+    const notice = await box(page.locator(".notice"));
+    const tabs = await box(page.getByRole("tablist"));
+    assert.ok(notice.y + notice.height <= tabs.y, size);
+  }
+});
+
+test("on a phone, the notice of a new branch tells how to find the old branch", async (t) => {
+  const { page, person } = await meet(visit, t);
+  await resize(page, "390×664");
+  await person.seek(500);
+  await person.button("Split").click();
+  await page.getByText("Scroll down for the old one.").waitFor();
+
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  const flaws = await hidden(page, { also: [".branch .go"] });
+  assert.deepEqual(flaws.filter((flaw) => flaw.startsWith(".branch")), []);
+});
+
 test("in the presenter's view, a click on a server opens its card, and the sentence keeps its size", async (t) => {
   const { page, person } = await meet(visit, t, "?view=present#seed=42&at=1000", { size: { width: 1920, height: 1080 } });
   const type = () => person.stage.locator(".headline").evaluate((headline) => getComputedStyle(headline).fontSize);

@@ -36,6 +36,17 @@ test("discs, clients and the sides of a partition say what they are", async (t) 
   assert.equal(await person.ring.locator(".lock").count(), 5);
 });
 
+test("a click on a client opens its form, and each client has its whole name", async (t) => {
+  const { page, person } = await meet(visit, t, undefined, { size: { width: 1280, height: 720 } });
+  await person.ring.locator(".client").click();
+  await person.field("Key").waitFor();
+  await page.keyboard.press("Escape");
+
+  for (let write = 0; write < 3; write++) await person.button("Write").click();
+  const names = (await wordsOf(person, ".client")).map((words) => words.split(", ")[0]);
+  assert.deepEqual(names, ["Client 1", "Client 2", "Client 3"]);
+});
+
 test("the tour's picture hides the numbers of terms but not their colours, and has buttons only where a click acts", async (t) => {
   const { page } = await meet(visit, t, "#tour&screen=bad-moment&lang=zh-Hans");
   await page.locator(".log .cell[data-term]").first().waitFor();

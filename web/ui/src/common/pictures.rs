@@ -27,6 +27,7 @@ pub(crate) fn use_ring_and_logs(state: &State, calm: &State) -> RingAndLogs {
             selection={state.selection()}
             pointed={state.panels.pointed}
             ease={state.visitor.ease}
+            is_playing={state.playback.playing}
             {mistaken}
             learning={state.place.learning().cloned()}
         />

@@ -38,6 +38,8 @@ pub(crate) struct Props {
     /// The object under the pointer.
     pub(crate) pointed: Pointed,
     pub(crate) ease: Ease,
+    #[prop_or_default]
+    pub(crate) is_playing: bool,
     /// The servers that break a rule on purpose.
     pub(crate) mistaken: Rc<Vec<Mistaken>>,
     #[prop_or_default]
@@ -85,6 +87,7 @@ fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
         mistaken: Rc::clone(&props.mistaken),
         setting,
         ease: props.ease,
+        is_playing: props.is_playing,
         line: props.line,
         tells_majority: setting != Setting::Attack && !page.place.lesson().is_some_and(asks_later),
         marked: marked(page),
@@ -197,6 +200,7 @@ fn action(input: Input, state: &State) -> Action {
         Input::Select(selection) => PanelAction::Select(selection).into(),
         Input::Point(pointed) => PanelAction::Point(pointed).into(),
         Input::CutOrHeal(a, b) => RunAction::CutOrHeal(a, b).into(),
+        Input::AskAs(client) => PanelAction::AskAs(client).into(),
         Input::Heal => RunAction::Do(Command::HealAll).into(),
         Input::Partition(groups) if tour.is_some_and(|tour| tour.asks_for_cut(&groups)) => {
             PlaceAction::Learn(Turn::Answer(0)).into()

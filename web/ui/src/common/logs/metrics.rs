@@ -104,12 +104,14 @@ impl Metrics {
         metrics.squeezed(demand, setting, frame.width)
     }
 
-    /// Narrows the smallest cells, which cuts long commands. An exercise may also drop the words, to show whole logs.
+    /// Narrows the smallest cells, which cuts long commands. The lab scrolls instead of cutting most of its commands.
+    /// An exercise may also drop the words, to show whole logs.
     fn squeezed(self, demand: Demand, setting: Setting, width: f64) -> Self {
         let share = ((width - self.side) / demand.last.max(1.0)).floor();
         let term = if setting == Setting::Lab { 1.6 } else { 1.0 };
         let before = if self.is_flat() { term } else { 0.0 };
-        let letters = demand.letters.min(if setting == Setting::Lab { 5.0 } else { 4.0 }).max(3.0);
+        let most = if setting == Setting::Lab { demand.usual_letters.max(5.0) } else { 4.0 };
+        let letters = demand.letters.min(most).max(3.0);
         let edges = if setting == Setting::Lab { EDGES } else { 0.75 };
         let worded = (self.text * (before + letters * LETTER + edges)).ceil();
 
@@ -164,6 +166,8 @@ struct Demand {
     last: f64,
     /// The length of the longest entry that a column may widen for.
     letters: f64,
+    /// The average length of the entries.
+    usual_letters: f64,
     /// Whether the logs begin with entries that have only terms.
     is_bare: bool,
 }
@@ -178,6 +182,7 @@ impl Demand {
             servers: view.servers.len(),
             last: last_index(view) as f64,
             letters: entries().map(length).max().unwrap_or(0).min(LETTERS_MAX) as f64,
+            usual_letters: entries().map(length).sum::<usize>().div_ceil(entries().count().max(1)) as f64,
             is_bare: entries().next().is_some_and(names::is_bare),
         }
     }
@@ -211,7 +216,7 @@ mod tests {
     const LAPTOP: Size = Size { width: 620.0, height: 430.0 };
 
     fn demand(servers: usize, last: u8) -> Demand {
-        Demand { servers, last: f64::from(last), letters: 3.0, is_bare: false }
+        Demand { servers, last: f64::from(last), letters: 3.0, usual_letters: 3.0, is_bare: false }
     }
 
     fn in_lab(servers: usize, last: u8, frame: Size) -> Metrics {
@@ -257,6 +262,17 @@ mod tests {
         let has_words = |setting, last| Metrics::fitting(demand(5, last), setting, SMALL).has_words;
         assert_eq!([12, 13, 17, 18].map(|last| has_words(Setting::Exercise, last)), [true, false, false, true]);
         assert!(has_words(Setting::Lesson, 13));
+    }
+
+    #[test]
+    fn a_narrow_lab_cuts_a_single_long_command_but_not_the_usual_one() {
+        let beside_tool = Size { width: 310.0, height: 380.0 };
+        let fits_long_command = |usual_letters| {
+            let demand = Demand { letters: 8.0, usual_letters, ..demand(5, 8) };
+            let metrics = Metrics::fitting(demand, Setting::Lab, beside_tool);
+            metrics.column >= 8.0 * LETTER * metrics.text + 8.0
+        };
+        assert_eq!([4.0, 8.0].map(fits_long_command), [false, true]);
     }
 
     #[test]

@@ -24,6 +24,7 @@ pub(crate) fn rings(state: &State) -> Html {
                 selection={state.panels.selection}
                 pointed={state.panels.pointed}
                 ease={state.visitor.ease}
+                is_playing={state.playback.playing}
                 mistaken={Rc::new(cluster.run.mistaken())}
             />
         }

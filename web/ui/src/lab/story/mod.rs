@@ -10,6 +10,7 @@ mod reason;
 use std::rc::Rc;
 
 use raftarium_sim::View;
+use raftarium_sim::core::Instant;
 use raftarium_sim::story::Line;
 use yew::prelude::*;
 
@@ -22,6 +23,8 @@ use crate::widgets::icon::{Picture, icon};
 
 /// The words for a story without a sentence.
 const NOTHING_YET: &str = "Nothing has happened yet.";
+/// The words for a run that is paused before its first moment, as with reduced motion. No timer runs down yet.
+const PRESS_PLAY: &str = "Press Play to start the servers’ timers.";
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
@@ -30,29 +33,37 @@ pub(crate) struct Props {
     view: Rc<View>,
     /// The number of the visitor's actions. Each one closes an open reason, to make room for its results.
     actions: u32,
+    awaits_play: bool,
 }
 
 impl Props {
     pub(crate) fn of(state: &State) -> Self {
         let shown = state.shown();
-        Self { told: Rc::new(Told::of(&shown)), view: Rc::clone(&shown.run.view), actions: state.playback.actions }
+        let awaits_play = !state.playback.playing && state.playback.end == Instant::ZERO && state.run.is_simulated();
+        Self {
+            told: Rc::new(Told::of(&shown)),
+            view: Rc::clone(&shown.run.view),
+            actions: state.playback.actions,
+            awaits_play,
+        }
     }
 }
 
 /// The headline, and its open reason. The reason stays with its sentence when the next headline appears.
 #[component]
-pub(crate) fn Story(Props { told, view, actions }: &Props) -> Html {
+pub(crate) fn Story(Props { told, view, actions, awaits_play }: &Props) -> Html {
     let asked = use_asked(*actions);
     let headline = told.headline.as_ref();
     let explained = headline.into_iter().chain(&told.history).find(|line| asked.is_about(line));
 
     let onclose = asked.close();
     let close = onclose.reform(|_| focus(WHY));
+    let lead = if *awaits_play { PRESS_PLAY } else { headline.map_or(NOTHING_YET, Line::lead) };
     let detail = headline.map(Line::detail).filter(|detail| !detail.is_empty());
     html! {
         <>
             <Headline
-                lead={coloured(headline.map_or(NOTHING_YET, Line::lead), view)}
+                lead={coloured(lead, view)}
                 detail={detail.map(|detail| coloured(detail, view))}
                 why={headline.and_then(|line| asked.why(line))}
                 meter={headline.and_then(|line| line.meter.clone())}
@@ -67,5 +78,24 @@ pub(crate) fn Story(Props { told, view, actions }: &Props) -> Html {
                 </section>
             }
         </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_sim::Setup;
+
+    use super::*;
+    use crate::fixture::{after, at, crash};
+    use crate::state::PlaybackAction;
+
+    #[test]
+    fn only_a_paused_run_that_has_not_begun_asks_for_play() {
+        let paused = Rc::new(State::new(Setup::default(), false));
+        assert!(Props::of(&paused).awaits_play);
+
+        for actions in [vec![PlaybackAction::PlayOrPause.into()], vec![crash(1)], vec![at(1_000), at(0)]] {
+            assert!(!Props::of(&after(Rc::clone(&paused), actions)).awaits_play);
+        }
     }
 }

@@ -76,6 +76,7 @@ pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
                     selection={Selection::Nothing}
                     pointed={Pointed::Nothing}
                     ease={state.visitor.ease}
+                    is_playing={state.playback.playing}
                     mistaken={Rc::new(Vec::new())}
                     has_hand={attack.is_first_look()}
                     {line}

@@ -7,14 +7,17 @@ use yew::prelude::*;
 
 use crate::facts::request::{Standing, standing};
 use crate::facts::subject::Subject;
-use crate::picture::ring::Setting;
 use crate::picture::ring::layout::{Ring, Seat};
 use crate::picture::ring::speech::command;
+use crate::picture::ring::{Input, Setting};
 use crate::picture::words::{Word, Words, shortened, width_in_ems};
 use crate::widgets::geometry::{Point, px};
 
-/// The letters of the smallest type that fit into the smallest box.
-const LETTERS_MAX: usize = 15;
+/// The smallest type, and the average width of its letters, in pixels.
+const TYPE_MIN: f64 = 11.0;
+const LETTER: f64 = 5.7;
+/// The width of a box that its words leave free, in pixels.
+const PADDING: f64 = 10.0;
 
 /// A client that is drawn.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +31,7 @@ pub(crate) struct Client {
 /// What a client knows about its last request.
 #[derive(Clone, Debug, PartialEq)]
 struct Knowledge {
-    /// The request and its outcome: `x=1 saved`.
+    /// The request and its outcome: `x=1 saved`. A small box has only the outcome.
     words: String,
     standing: Standing,
     is_lost: bool,
@@ -58,7 +61,7 @@ pub(super) fn active(ring: &Ring, view: &View, words: &Words) -> Vec<Client> {
         let server = ring.plan.numbering.place(request.server);
         let awaited = (standing(request) == Standing::Waiting && server < ring.servers.len()).then_some(server);
 
-        let mut knowledge = knowledge(request, words);
+        let mut knowledge = knowledge(request, words, ring.clients[id.0 as usize - 1]);
         if ring.plan.setting == Setting::Tour && is_lost(request, view) {
             knowledge.words = format!("{} {}", request.op, words.text(Word::Lost));
             knowledge.is_lost = true;
@@ -68,7 +71,7 @@ pub(super) fn active(ring: &Ring, view: &View, words: &Words) -> Vec<Client> {
     clients
 }
 
-fn knowledge(request: &Request, words: &Words) -> Knowledge {
+fn knowledge(request: &Request, words: &Words, seat: Seat) -> Knowledge {
     let result = match &request.status {
         RequestStatus::Answered { answer: Answer::Committed { result, .. } | Answer::Read { result, .. }, .. } => {
             Some(result)
@@ -91,7 +94,12 @@ fn knowledge(request: &Request, words: &Words) -> Knowledge {
         (Standing::Unknown, _) => (Standing::Unknown, words.text(Word::Unanswered).to_owned()),
     };
 
-    let room = LETTERS_MAX.saturating_sub(outcome.chars().count() + 1).max(4);
+    if seat.is_small {
+        return Knowledge { words: outcome, standing, is_lost: false };
+    }
+
+    let letters = ((2.0 * seat.frame.half.x - PADDING) / LETTER) as usize;
+    let room = letters.saturating_sub(outcome.chars().count() + 1).max(4);
     let asked = shortened(command(&request.op).trim_end_matches('?'), room);
     Knowledge { words: format!("{asked} {outcome}"), standing, is_lost: false }
 }
@@ -108,43 +116,48 @@ pub(super) struct Props {
     pub(super) ring: Rc<Ring>,
     pub(super) clients: Vec<Client>,
     pub(super) words: Words,
+    pub(super) oninput: Callback<Input>,
 }
 
 /// Draws the clients. Outside the tour, screen readers skip them, because the list of requests tells the same.
 #[component]
-pub(super) fn Clients(Props { ring, clients, words }: &Props) -> Html {
+pub(super) fn Clients(Props { ring, clients, words, oninput }: &Props) -> Html {
     let boxes = clients.iter().map(|client| {
         // A single client needs no number.
         let mut name = words.text(Word::Client).to_owned();
         if clients.len() > 1 || client.place() > 0 {
             name = format!("{name} {}", client.id.0);
         }
-        draw(ring, client, &name)
+        draw(ring, client, &name, oninput)
     });
     html! { <g class="clients" aria-hidden={(ring.plan.setting != Setting::Tour).then_some("true")}>{ for boxes }</g> }
 }
 
-fn draw(ring: &Ring, client: &Client, name: &str) -> Html {
-    let Seat { frame, is_small } = ring.clients[client.place()];
+fn draw(ring: &Ring, client: &Client, name: &str, oninput: &Callback<Input>) -> Html {
+    let Seat { frame, .. } = ring.clients[client.place()];
     let (Point { x, y }, half, font) = (frame.centre, frame.half, ring.plan.font());
     let line = |class: &'static str, dy: &'static str, text: &str, largest: f64| {
-        let size = largest.min((2.0 * half.x - 10.0) / width_in_ems(text)).max(11.0);
+        let size = largest.min((2.0 * half.x - PADDING) / width_in_ems(text)).max(TYPE_MIN);
         html! { <text {class} style={format!("font-size:{}px", px(size))} x={px(x)} y={px(y)} {dy}>{ text }</text> }
     };
 
+    // Only the lab has the form for requests.
+    let id = client.id;
+    let onclick = (ring.plan.setting == Setting::Lab).then(|| oninput.reform(move |_: MouseEvent| Input::AskAs(id)));
+
     let knowledge = client.knowledge.as_ref();
     let lost = knowledge.is_some_and(|it| it.is_lost).then_some("lost");
-    let class = classes!("client", knowledge.map(|it| it.standing.class()), lost);
+    let class =
+        classes!("client", knowledge.map(|it| it.standing.class()), lost, onclick.is_some().then_some("asks-on-click"));
     html! {
-        <g key={client.id.0} {class} data-subject={Subject::Client(client.id).mark()}>
+        <g key={client.id.0} {class} data-subject={Subject::Client(client.id).mark()} {onclick}>
             if let Some([from, to]) = client.way() {
                 <path class="way" d={ring.way(from, to).path.clone()} />
             }
             <rect x={px(x - half.x)} y={px(y - half.y)} width={px(half.x * 2.0)} height={px(half.y * 2.0)} rx={px(0.65 * font)} />
             { match knowledge {
                 None => line("name", ".35em", name, font),
-                Some(it) if is_small => line("fate", ".35em", &format!("{} {}", client.id, it.standing.mark()), font),
-                Some(it) => html! { <>{ line("name", "-.4em", name, 0.85 * font) }{ line("fate", "1em", &it.words, font) }</> },
+                Some(it) => html! { <>{ line("name", "-.3em", name, 0.85 * font) }{ line("fate", ".95em", &it.words, font.min(0.7 * half.y)) }</> },
             } }
         </g>
     }
@@ -156,6 +169,22 @@ mod tests {
 
     use super::*;
     use crate::fixture;
+    use crate::picture::ring::obstacles::Area;
+
+    fn seat(width: f64) -> Seat {
+        Seat { frame: Area::frame(Point::default(), Point::new(width / 2.0, 20.0)), is_small: false }
+    }
+
+    #[test]
+    fn a_box_shows_as_much_of_the_request_as_fits() {
+        let mut timeline = fixture::settled(3);
+        let purchase = Op::Increment { key: "buyers".into(), by: 1 };
+        timeline.dispatch(fixture::request(ClientId(1), purchase)).expect("the client is free");
+
+        let seats = [seat(120.0), seat(96.0), Seat { is_small: true, ..seat(55.0) }];
+        let shown = seats.map(|seat| knowledge(&timeline.view().requests[0], &Words::default(), seat).words);
+        assert_eq!(shown, ["buyers+1 waiting", "buyers… waiting", "waiting"]);
+    }
 
     #[test]
     fn a_command_that_changes_nothing_is_not_shown_as_saved() {
@@ -175,7 +204,8 @@ mod tests {
             timeline.dispatch(fixture::request(ClientId(1), op)).expect("the client is free");
             timeline.advance(Duration::from_millis(300));
 
-            let known = knowledge(timeline.view().requests.last().expect("there is a request"), &Words::default());
+            let known =
+                knowledge(timeline.view().requests.last().expect("there is a request"), &Words::default(), seat(96.0));
             assert_eq!((known.words.as_str(), known.standing), (words, standing));
         }
     }

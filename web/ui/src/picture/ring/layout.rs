@@ -35,7 +35,7 @@ const LARGEST_OF_MANY: f64 = 26.0;
 /// The height of a line and the sizes of a client's box, relative to the size of the type.
 pub(crate) const LINE_HEIGHT: f64 = 1.3;
 const CLIENT: Size = Size { width: 8.0, height: 3.1 };
-const SMALL_CLIENT: Size = Size { width: 3.8, height: 2.0 };
+const SMALL_CLIENT: Size = Size { width: 4.6, height: 2.4 };
 
 /// The costs of a layout: for each pixel that the radius loses, for a first client without words, and for a client that
 /// covers something or has no free way into the ring.
@@ -83,7 +83,7 @@ pub(crate) struct Ring {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Seat {
     pub(crate) frame: Area,
-    /// Whether the box has room for only a short name and a mark.
+    /// Whether the box has room for only the name and the outcome, without the request.
     pub(crate) is_small: bool,
 }
 

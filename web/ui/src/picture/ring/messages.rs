@@ -17,7 +17,7 @@ use crate::picture::ring::Input;
 use crate::picture::ring::draw::SHORTEST;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{marks, nearest};
-use crate::picture::ring::speech::Message;
+use crate::picture::ring::speech::{Look, Message};
 use crate::picture::use_side;
 use crate::widgets::geometry::{Point, px};
 
@@ -30,6 +30,7 @@ pub(crate) struct Props {
     pub(crate) stage: NodeRef,
     pub(crate) ring: Rc<Ring>,
     pub(crate) messages: Rc<[Message]>,
+    pub(crate) is_playing: bool,
     pub(crate) selection: Selection,
     pub(crate) pointed: Pointed,
     pub(crate) oninput: Callback<Input>,
@@ -40,16 +41,20 @@ struct Latest {
     ring: Rc<Ring>,
     messages: Rc<[Message]>,
     now: Instant,
+    is_playing: bool,
 }
 
 impl Latest {
     /// Returns the message at `point`, unless a server covers it.
     fn at(&self, point: Point) -> Option<PacketView> {
-        let Self { ring, messages, now } = self;
+        let Self { ring, messages, now, is_playing } = self;
         if ring.servers.iter().any(|server| server.distance(point) < ring.radius) {
             return None;
         }
-        nearest(marks(messages, ring, *now), point, REACH).copied()
+
+        // Heartbeats pass all the time, so a click that hits one while the run plays was meant for its link.
+        let targets = marks(messages, ring, *now).filter(|mark| !is_playing || *mark.look != Look::Dot);
+        nearest(targets, point, REACH).copied()
     }
 }
 
@@ -58,8 +63,8 @@ impl Latest {
 pub(crate) fn Messages(props: &Props) -> Html {
     let side = use_side();
     let now = use_context::<Instant>().unwrap_or_default();
-    let Props { stage, ring, messages, selection, pointed, oninput } = props;
-    let current = || Latest { ring: Rc::clone(ring), messages: Rc::clone(messages), now };
+    let Props { stage, ring, messages, is_playing, selection, pointed, oninput } = props;
+    let current = || Latest { ring: Rc::clone(ring), messages: Rc::clone(messages), now, is_playing: *is_playing };
     let latest = use_mut_ref(current);
     *latest.borrow_mut() = current();
     use_effect_with((stage.clone(), oninput.clone()), move |(stage, oninput)| {
@@ -137,4 +142,31 @@ pub(crate) fn Messages(props: &Props) -> Html {
         }
     });
     html! { <g aria-hidden="true">{ for shown }</g> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fixture;
+    use crate::widgets::geometry::Size;
+
+    #[test]
+    fn a_heartbeat_takes_a_click_only_while_the_run_is_paused() {
+        let mut timeline = fixture::settled(5);
+        while timeline.view().packets.is_empty() {
+            assert!(timeline.step_forward());
+        }
+        let packet = timeline.view().packets[0];
+        let halfway = packet.sent + packet.arrives.since(packet.sent) / 2;
+        let ring = Rc::new(Ring::sample(Size { width: 620.0, height: 430.0 }, 5));
+
+        let cases = [(Look::Dot, false, true), (Look::Dot, true, false), (Look::Word("x=1".into()), true, true)];
+        for (look, is_playing, is_taken) in cases {
+            let messages: Rc<[Message]> = Rc::new([Message { packet, look, wall: 1.0 }]);
+            let place = marks(&messages, &ring, halfway).next().expect("the message is visible").flight.place;
+
+            let latest = Latest { ring: Rc::clone(&ring), messages, now: halfway, is_playing };
+            assert_eq!(latest.at(place), is_taken.then_some(packet), "{:?}, {is_playing}", latest.messages[0].look);
+        }
+    }
 }

@@ -42,7 +42,7 @@ pub(crate) mod wires;
 use std::rc::Rc;
 
 use raftarium_sim::core::NodeId;
-use raftarium_sim::{Protection, Setup, View};
+use raftarium_sim::{ClientId, Protection, Setup, View};
 use yew::prelude::*;
 
 use crate::browser::size::use_size;
@@ -83,6 +83,8 @@ pub(crate) enum Input {
     Select(Selection),
     Point(Pointed),
     CutOrHeal(NodeId, NodeId),
+    /// A click on the box of a client.
+    AskAs(ClientId),
     /// A drawn line leaves these groups.
     Partition(Vec<Vec<NodeId>>),
     /// A drawn line has all servers on one side.
@@ -123,6 +125,7 @@ pub(crate) struct Scene {
     pub(crate) setting: Setting,
     pub(crate) primer: Primer,
     pub(crate) ease: Ease,
+    pub(crate) is_playing: bool,
     pub(crate) line: Line,
     /// Whether the sides of a partition may tell which of them has a majority.
     pub(crate) tells_majority: bool,
@@ -223,7 +226,7 @@ pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
                 >
                     { ground(&ring, &cuts, regions, &clients) }
                     <Wires ring={Rc::clone(&ring)} wires={Rc::clone(&wires)} />
-                    <Clients ring={Rc::clone(&ring)} {clients} words={words.clone()} />
+                    <Clients ring={Rc::clone(&ring)} {clients} words={words.clone()} {oninput} />
                     <Servers ring={Rc::clone(&ring)} {discs} selected={selection.server()} {protection} {oninput} />
                     if !is_tour {
                         <Links
@@ -239,6 +242,7 @@ pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
                             stage={node}
                             ring={Rc::clone(&ring)}
                             messages={Rc::clone(&messages)}
+                            is_playing={scene.is_playing}
                             {selection}
                             pointed={scene.pointed}
                             {oninput}

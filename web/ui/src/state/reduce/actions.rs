@@ -102,7 +102,7 @@ impl State {
         }
 
         if let Some(client) = gave_up {
-            self.complain(About::Success, format!("{client} gives up its earlier request, and sends this one."));
+            self.complain(About::Success, format!("Client {} gives up its earlier request.", client.0));
         }
         true
     }

@@ -7,6 +7,7 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::{Line, Topic};
 use raftarium_sim::{BranchError, BranchId, Command, CommandError, RecordId, Timed, Timeline, World};
 
+use crate::browser::shape::shape;
 use crate::state::headline::new_part;
 use crate::state::news::{Sentence, Weight, is_step};
 use crate::state::pace::Text;
@@ -142,7 +143,11 @@ impl State {
         self.look(before);
         if branched {
             self.run.look_at_branches();
-            self.complain(About::Success, "A new branch starts here. The old one is still below the time bar.".into());
+
+            // In a small window, the branches hang below the screen.
+            let old =
+                if shape().small { "Scroll down for the old one." } else { "The old one is still below the time bar." };
+            self.complain(About::Success, format!("A new branch starts here. {old}"));
         }
         Ok(())
     }

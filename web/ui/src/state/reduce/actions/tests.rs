@@ -148,6 +148,7 @@ fn the_retry_setting_is_sent_only_when_it_changes() {
     assert_eq!(state.run.timeline.borrow().world().retries(ClientId(3)), Some(Retries::Never));
     let busy = after(Rc::clone(&state), [ask(ClientId(2))]);
     assert_eq!(commands(&busy), 7, "the client gives up, and asks again");
+    assert!(busy.notice.as_ref().is_some_and(|notice| notice.text.starts_with("Client 2 ")), "as the ring names it");
 }
 
 #[test]
