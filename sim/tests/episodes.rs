@@ -1,5 +1,6 @@
 //! The story of a run: each episode has a sentence while it runs and one for its result, and the state of the world confirms each of them.
 
+mod consequences;
 mod headline;
 mod reasons;
 
@@ -104,7 +105,7 @@ fn the_lost_terms_of_an_isolated_server_share_one_sentence() {
     );
     assert_eq!(
         watched.headlines.last().map(String::as_str),
-        Some("S4 can’t reach a majority, so it loses every election.")
+        Some("S4 can’t reach a majority, so it loses every election. S1 reaches a majority, so writes can commit.")
     );
     assert_eq!(
         watched.story.finished().last().and_then(|line| line.question),

@@ -88,7 +88,7 @@ fn a_client_cannot_know_the_outcome_after_the_leader_has_crashed() {
     watched.wait(1_000);
     watched.assert_headline("x=1 is committed, but the client doesn’t know it.", "will never answer");
     let meter = watched.headline().meter.expect("the new leader has counted");
-    assert_eq!(meter.label, "confirmed entry 3", "an entry of an earlier term is not counted itself");
+    assert_eq!(meter.label, "copies of entry 3", "an entry of an earlier term is not counted itself");
 
     watched.wait(10_000);
     assert_eq!(watched.headline().lead(), "The client gives up, and can’t know whether x=1 took effect.");

@@ -98,7 +98,13 @@ fn two_candidates(side: &[NodeId]) -> Watched {
 #[test]
 fn a_split_vote_is_one_sentence() {
     let mut watched = two_candidates(&[S3, S4, S5]);
-    assert_eq!(watched.running(), ["S3 and S5 split the vote in term 2."]);
+    assert_eq!(watched.running(), ["S3 and S5 split the vote. Random timers will break the tie."]);
+
+    // The old leader on the other side doesn't hide the tie, and the meter has both candidates.
+    let meter = watched.headline().meter.expect("the candidates count");
+    let rival = meter.rival.as_ref().expect("a second candidate");
+    assert_eq!([&meter.label, &rival.label].map(|label| label.starts_with("votes for S")), [true; 2]);
+    assert_eq!((meter.groups[0].counted.len(), rival.groups[0].counted.len()), (2, 1));
 
     watched.act(Command::TimeOut { server: S4 }, 100);
 

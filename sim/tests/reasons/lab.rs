@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use raftarium_kit::Random;
 use raftarium_sim::core::{LogIndex, NodeId};
-use raftarium_sim::story::{Line, Meter, Story, Topic};
+use raftarium_sim::story::{Counts, Line, Meter, Story, Topic};
 use raftarium_sim::why::{Asks, Question, Thing, why};
 use raftarium_sim::{Command, Op, RecordId, Setup, Timeline, paper};
 
@@ -92,7 +92,7 @@ fn meter_in_words(line: &Line) -> String {
     let count = format!("{} of {}", groups[0].counted.len(), groups[0].voters);
     match line.topic {
         Topic::Won => format!("{by} has {count} votes, a majority, so it leads term {term}."),
-        Topic::Running if meter.label.starts_with("votes") => {
+        Topic::Running if meter.counts == Counts::Votes => {
             format!("{by} wants to lead term {term}, and has {count} votes.")
         }
         Topic::Done => format!("It is confirmed on {count} servers, a majority, so {by} commits it."),

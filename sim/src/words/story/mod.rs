@@ -20,7 +20,7 @@ pub use crate::model::text::{commas, count, list, seconds, thousands};
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::world::World;
 #[doc(hidden)]
-pub use episodes::{Group, Meter};
+pub use episodes::{Counts, Group, Meter};
 pub use episodes::{LINES_KEPT, Line, Story, Topic};
 #[doc(hidden)]
 pub use sentence::late::{Ignored, ignored};

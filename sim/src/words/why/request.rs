@@ -285,7 +285,7 @@ pub(super) fn refused(look: &Look<'_>, request: &Request) -> Result<Vec<Cause>, 
     let RequestStatus::Answered { answer, .. } = &request.status else {
         return otherwise(format!("{} has no answer to this request.", request.client));
     };
-    let mut causes = Vec::new();
+    let mut causes = Vec::from_iter(sent(look, request).map(|(sent, _)| look.told(&sent)));
     let id = request.id;
     let told = look.last(&|record| matches!(&record.what, TraceEvent::Answered { request, .. } if *request == id));
     causes.extend(told.map(|told| look.told(&told)));
@@ -315,7 +315,6 @@ pub(super) fn refused(look: &Look<'_>, request: &Request) -> Result<Vec<Cause>, 
         Answer::Superseded { entry, .. } => causes.extend(superseded(look, request.server, entry.index)),
         Answer::Busy { .. } | Answer::NoLeases { .. } | Answer::ReadFailed { .. } | Answer::SessionEnded { .. } => {}
     }
-    causes.extend(sent(look, request).map(|(sent, _)| look.told(&sent)));
     if causes.is_empty() {
         causes.push(Cause::new("The request was refused.", Thing::Request(id)).at(request.asked));
     }

@@ -1,7 +1,10 @@
 //! Plays seeded visits frame by frame at "Auto". In each frame, the headline, its meter and the marks in the logs must
-//! agree with each other and with the servers. No sentence may leave before it can have been read.
+//! agree with each other and with the servers. No sentence may leave before it can have been read. If a sentence says that
+//! writes can or can't commit, then a write in a copy of the run must do the same.
 //!
 //! `RAFTARIUM_SEEDS=17 cargo test -p raftarium-ui visits -- --include-ignored --nocapture` prints the sentences of a visit.
+
+mod writes;
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -11,11 +14,12 @@ use raftarium_kit::{Part, Random, test_in_two_parts};
 use raftarium_sim::core::{Change, EntryId, Mistakes, NodeId, Role, Transition};
 use raftarium_sim::levels::entry_at;
 use raftarium_sim::outlook::Fate;
-use raftarium_sim::story::{Line, Meter, Topic};
+use raftarium_sim::story::{Counts, Line, Meter, Topic};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::swarm::operator::Goal;
-use raftarium_sim::{ClientId, Command, Op, Pace, ReadBy, Retries, ServerView, Setup, View};
+use raftarium_sim::{ClientId, Command, DiskSettings, Op, Pace, ReadBy, Retries, ServerView, Setup, View};
 
+use self::writes::{Claim, check_reach};
 use crate::common::logs::marks::Marks;
 use crate::facts::names;
 use crate::fixture::after;
@@ -30,7 +34,7 @@ const FRAME_MS: u64 = 50;
 const ACTIONS: usize = 8;
 
 /// Parts of the sentences that all visits together must show.
-const KINDS: [&str; 20] = [
+const KINDS: [&str; 34] = [
     "asks for votes",
     "and leads term",
     "split the vote",
@@ -51,6 +55,20 @@ const KINDS: [&str; 20] = [
     "the change is committed",
     "to a quorum",
     "no longer trusts",
+    "so writes can commit",
+    "Writes resume",
+    "and can’t commit.",
+    "so no write can commit",
+    "and no majority is left",
+    "and no quorum is left",
+    "so the majority is back",
+    "All servers are down",
+    "steps down as leader",
+    " restart.",
+    " old and ",
+    "which is a quorum",
+    "which is no majority",
+    "will break the tie",
 ];
 
 struct Visit {
@@ -58,6 +76,8 @@ struct Visit {
     /// The real milliseconds that the visitor still needs for the headline.
     unread_ms: u64,
     seen: BTreeSet<&'static str>,
+    /// The last claim that a copy has confirmed, and the circumstances in which it did.
+    confirmed: Option<(Claim, String)>,
 }
 
 impl Visit {
@@ -67,12 +87,13 @@ impl Visit {
         setup.link.loss_ppm = dice.choose(&[0, 0, 0, 100_000]);
         setup.raft.pre_vote = dice.one_in(5);
         setup.raft.check_quorum = dice.one_in(5);
-        if setup.servers == 5 && dice.one_in(4) {
-            setup.raft.mistakes = Mistakes::NONE.with_votes_to_win(4).with_copies_to_commit(2);
+        if setup.servers == 5 && dice.one_in(3) {
+            let (votes, copies) = dice.choose(&[(4, 2), (4, 2), (2, 4), (4, 4)]);
+            setup.raft.mistakes = Mistakes::NONE.with_votes_to_win(votes).with_copies_to_commit(copies);
         }
 
         let state = Rc::new(State::new(setup, true));
-        Self { unread_ms: reading_ms(&state.run.headline.line.text), state, seen: BTreeSet::new() }
+        Self { unread_ms: reading_ms(&state.run.headline.line.text), state, seen: BTreeSet::new(), confirmed: None }
     }
 
     fn act(&mut self, actions: Vec<Action>) {
@@ -114,6 +135,22 @@ impl Visit {
         if view.violations.is_empty() {
             check_marks(line, &self.state);
             line.meter.iter().for_each(|meter| check_meter(line, meter, view));
+            check_meter_of_lab(line, self.state.run.headline.meter.as_deref().expect("the lab has a meter"), view);
+            self.check_claim();
+        }
+    }
+
+    /// Tries the sentence's claim about writes. A copy takes long, so the same claim is tried again only after a command, or after
+    /// a server has changed its role, its term or its members.
+    fn check_claim(&mut self) {
+        let run = &self.state.run;
+        let Some(claim) = Claim::of(&run.headline.line.text) else { return };
+
+        let servers = Vec::from_iter(run.view.servers.iter().map(|it| (it.role, it.term, &it.membership)));
+        let tried = Some((claim, format!("{} {servers:?}", run.version)));
+        if self.confirmed != tried {
+            assert!(claim.holds(&self.state), "“{}” is false in a copy", run.headline.line.text);
+            self.confirmed = tried;
         }
     }
 }
@@ -149,6 +186,8 @@ fn check_marks(line: &Line, state: &State) {
 
 /// Compares the meter with the variables of the counting server.
 fn check_meter(line: &Line, meter: &Meter, view: &View) {
+    meter.rival.iter().for_each(|rival| check_meter(line, rival, view));
+
     let context = format!("“{}” with {meter:?}", line.text);
     let server = |id: NodeId| &view.servers[id.0 as usize - 1];
     let counter = server(meter.by);
@@ -180,6 +219,27 @@ fn check_meter(line: &Line, meter: &Meter, view: &View) {
     assert!(meter.groups.iter().map(|group| group.voters).eq(sizes.into_iter().filter(|size| *size > 0)), "{context}");
 }
 
+/// Checks the meter that the lab shows beside `line`, and the count that the sentence states.
+fn check_meter_of_lab(line: &Line, meter: &Meter, view: &View) {
+    match meter.counts {
+        Counts::Reach | Counts::Group => check_reach(meter, view),
+        _ if line.meter.as_ref() == Some(meter) => return,
+        // The count of a vote or a write that goes on behind the sentence.
+        _ => {
+            let mut running = line.clone();
+            running.topic = Topic::Running;
+            return check_meter(&running, meter, view);
+        }
+    }
+
+    let counts =
+        Vec::from_iter(meter.groups.iter().map(|group| format!("{} of {}", group.counted.len(), group.voters)));
+    let (says, context) = (|words: &str| line.text.contains(words), format!("“{}” with {meter:?}", line.text));
+    assert!(!says(" voters, ") || counts.iter().all(|count| says(count)), "{context}");
+    assert!(!["reaches a ", "which is a ", "Writes resume"].into_iter().any(says) || meter.is_enough(), "{context}");
+    assert!(!["reaches no ", "which is no "].into_iter().any(says) || !meter.is_enough(), "{context}");
+}
+
 fn has_committed(server: &ServerView, id: EntryId) -> bool {
     server.base.index >= id.index || entry_at(server, id.index).is_some_and(|cell| cell.id == id && cell.committed)
 }
@@ -188,6 +248,7 @@ fn has_committed(server: &ServerView, id: EntryId) -> bool {
 fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
     let view = &state.run.view;
     let server = NodeId(1 + dice.below(view.servers.len() as u64));
+    let other = NodeId(1 + dice.below(view.servers.len() as u64));
     let leader = names::leader(view).map_or(server, |leader| leader.id);
     let new = NodeId(view.servers.len() as u64 + 1);
     let (key, client) = (String::from("x"), ClientId(1 + dice.below(3) as u32));
@@ -195,7 +256,7 @@ fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
     let command = |command| vec![RunAction::Do(command).into()];
     let ask = |server, op| vec![RunAction::Ask { client, server, op, retries: None }.into()];
     let change = |changes, how| Command::ChangeMembership { server: leader, changes, how };
-    match dice.below(32) {
+    match dice.below(45) {
         0..=7 => vec![first::write(state)],
         8 | 9 => command(Command::Crash { server: leader }),
         10 => vec![first::split(view)],
@@ -228,6 +289,23 @@ fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
             let ops = (0..20).map(|value| Op::Put { key: "y".into(), value: value.to_string() }).collect();
             command(Command::Requests { client, server: None, ops, pace: Pace::Every(Duration::from_millis(30)) })
         }
+        31..=33 => {
+            let crashes = view.servers.iter().filter(|it| it.role.is_some() && !dice.one_in(3));
+            vec![RunAction::DoAll(crashes.map(|it| Command::Crash { server: it.id }).collect()).into()]
+        }
+        34 => command(Command::Restart { server }),
+        35 => command(Command::Pause { server: leader }),
+        36 => command(Command::Cut { from: server, to: other, both: dice.one_in(2) }),
+        37..=39 => {
+            // One server can only send, or only receive.
+            let (deaf, sends) = (dice.choose(&[server, leader]), dice.one_in(2));
+            let others = view.servers.iter().map(|it| it.id).filter(|id| *id != deaf && !dice.one_in(5));
+            let ends = others.map(|id| if sends { (id, deaf) } else { (deaf, id) });
+            vec![RunAction::DoAll(ends.map(|(from, to)| Command::Cut { from, to, both: false }).collect()).into()]
+        }
+        40 | 41 => command(change(vec![Change::Remove(server), Change::Remove(other)], Transition::JointUntilLeft)),
+        42 => command(Command::Clog { from: leader, to: server, both: false }),
+        43 => vec![with_scene(state, |scene| scene.disk(server, |disk| DiskSettings { stalled: true, ..disk }))],
         _ if dice.one_in(2) => vec![RunAction::SetChaos(Some(Chaos::Mild)).into()],
         _ => [Order::Choose(Some(Goal::Restarts(vec![server]))), Order::AllSteps]
             .map(|it| RunAction::Operate(it).into())

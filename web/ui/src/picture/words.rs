@@ -45,7 +45,7 @@ words! {
     Crashed, "crashed", "crashed";
     Term, "term", "term {term}";
     VotesCounted, "votes_counted", "votes";
-    Confirmed, "confirmed", "confirmed";
+    Copies, "confirmed", "copies";
     Majority, "majority", "majority";
     Count, "count", "{count} of {all}";
     CountRunning, "count_running", "{count} of {all} running";

@@ -2,21 +2,28 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::story::Line;
+use raftarium_sim::View;
+use raftarium_sim::story::{Line, Meter, Story};
 
 #[derive(Clone)]
 pub(crate) struct Headline {
     pub(crate) line: Rc<Line>,
+    /// The meter beside it in the lab.
+    pub(crate) meter: Option<Rc<Meter>>,
     /// The number of words that have appeared in this run's headlines so far. A first sentence that stays counts once.
     pub(crate) words_shown: u64,
 }
 
 impl Headline {
-    pub(super) fn new(line: Line) -> Self {
-        Self { words_shown: words(&line.text), line: Rc::new(line) }
+    pub(super) fn new(story: &Story, view: &View) -> Self {
+        let line = story.headline(view);
+        Self { words_shown: words(&line.text), meter: story.meter(view, &line).map(Rc::new), line: Rc::new(line) }
     }
 
-    pub(super) fn replace(&mut self, line: Line) {
+    /// Follows the story to the moment of `view`.
+    pub(super) fn update(&mut self, story: &Story, view: &View) {
+        let line = story.headline(view);
+        self.meter = story.meter(view, &line).map(Rc::new);
         if line != *self.line {
             self.words_shown += words(new_part(&line, &self.line));
             self.line = Rc::new(line);

@@ -134,7 +134,7 @@ impl LiveRun {
 
         Self {
             setup: Rc::new(setup),
-            headline: Headline::new(story.headline(&view)),
+            headline: Headline::new(&story, &view),
             view: Rc::new(view),
             digest: Rc::new(digest),
             read: timeline.all_records().len(),
@@ -199,8 +199,9 @@ impl LiveRun {
             if let Some(foreign) = &self.foreign {
                 foreign.appended.correct(&mut view);
             }
-            let line = self.story().headline(&view);
-            self.headline.replace(line);
+            let mut story = self.story.borrow_mut();
+            story.follow(&timeline);
+            self.headline.update(&story, &view);
             self.view = Rc::new(view);
         }
 

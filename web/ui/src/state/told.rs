@@ -1,7 +1,7 @@
 //! The sentences for the current moment: the headline, and the history.
 
 use raftarium_sim::Order;
-use raftarium_sim::story::{Line, Topic};
+use raftarium_sim::story::{Line, Meter, Topic};
 
 use crate::state::{State, recorded_story};
 
@@ -12,6 +12,8 @@ const RUNNING_MAX: usize = 8;
 pub(crate) struct Told {
     /// The large sentence of the stage. `None` at the start of another Raft's recording.
     pub(crate) headline: Option<Line>,
+    /// The count beside it. A recording has one only during a vote or a write.
+    pub(crate) meter: Option<Meter>,
     /// The last sentences, oldest first.
     pub(crate) history: Vec<Line>,
 }
@@ -20,7 +22,7 @@ impl Told {
     pub(crate) fn of(state: &State) -> Self {
         if state.run.foreign.is_some() {
             let history = recorded_story::lines(state);
-            return Self { headline: history.last().cloned(), history };
+            return Self { headline: history.last().cloned(), meter: None, history };
         }
 
         let story = state.run.story();
@@ -28,6 +30,8 @@ impl Told {
         let finished = story.finished().filter(|line| line.topic != Topic::Broken).cloned();
         let mut history: Vec<Line> = finished.chain(story.running(&state.run.view, RUNNING_MAX)).collect();
         history.order_by_key(|line| line.record);
-        Self { headline: Some(Line::clone(&state.run.headline.line)), history }
+
+        let headline = &state.run.headline;
+        Self { headline: Some(Line::clone(&headline.line)), meter: headline.meter.as_deref().cloned(), history }
     }
 }

@@ -1,5 +1,6 @@
 //! One candidate's attempt to win a term: who was asked, who voted, and who refused for which reason.
 
+use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -7,7 +8,7 @@ use core::mem::discriminant;
 
 use raftarium_core::{ElectionReason, Event, Instant, Membership, NodeId, Role, Term};
 
-use super::Meter;
+use super::meter::{Counts, Meter};
 use super::servers::Servers;
 use super::words::{Decided, Words, names};
 use crate::model::packet::{Glimpse, PacketKind};
@@ -134,8 +135,8 @@ impl Campaign {
     }
 
     pub(super) fn meter(&self) -> Option<Meter> {
-        let label = if self.role == Role::PreCandidate { "pre-votes" } else { "votes" };
-        Some(Meter::new(label, self.candidate, self.term, self.membership.as_ref()?, &self.counted, self.quorum))
+        let counts = if self.role == Role::PreCandidate { Counts::PreVotes } else { Counts::Votes };
+        Some(Meter::new(counts, self.candidate, self.term, self.membership.as_ref()?, &self.counted, self.quorum))
     }
 
     /// Returns the number of granted votes, including the ones that have not arrived.
@@ -209,6 +210,19 @@ pub(super) fn is_split_vote(campaigns: &[&Campaign]) -> bool {
     campaigns.len() > 1
         && campaigns.iter().any(|campaign| campaign.lacks_votes_of_rivals())
         && !campaigns.iter().any(|campaign| campaign.is_chosen())
+}
+
+/// Returns the votes of the candidate `best`, together with the votes of its strongest rival among `campaigns`.
+pub(super) fn meter_of_contest(best: &Campaign, campaigns: &[&Campaign]) -> Option<Meter> {
+    let mut meter = best.meter()?.with_candidate();
+
+    // A joint membership already fills both rows.
+    let rivals = campaigns.iter().rev().filter(|it| it.candidate != best.candidate);
+    let rival = rivals.max_by_key(|it| it.counted()).and_then(|it| it.meter());
+    if let Some(rival) = rival.filter(|rival| rival.groups.len() == 1 && meter.groups.len() == 1) {
+        meter.rival = Some(Box::new(rival.with_candidate()));
+    }
+    Some(meter)
 }
 
 /// Names the candidates in ascending order.

@@ -6,9 +6,9 @@ use alloc::vec::Vec;
 
 use raftarium_core::{NodeId, Term};
 
-use super::campaign::{Campaign, candidates, is_split_vote};
+use super::Topic;
+use super::campaign::{Campaign, candidates, is_split_vote, meter_of_contest};
 use super::words::{Decided, Words, names};
-use super::{Meter, Topic};
 use crate::model::reason::{Reason, because, election_rule, has_changed_quorum, quorum_name};
 use crate::words::why::{Asks, Thing};
 
@@ -64,7 +64,7 @@ impl Victory {
             Some(old) => Some(format!("The old leader {old} doesn’t know yet.")),
             None => (term == Term(1)).then(|| "Each election begins a new term.".into()),
         };
-        words.meter = self.campaign.meter().map(|meter| Meter { label: "first votes".into(), ..meter });
+        words.meter = self.campaign.meter();
         words.add_reason(self.campaign.cause());
         if let Some(decided) = &self.decided {
             words.add_decision(decided);
@@ -125,7 +125,7 @@ impl Failure {
         };
 
         let mut words = Words::new(Topic::Deposed, text);
-        words.meter = closest.campaign.meter();
+        words.meter = meter_of_contest(&closest.campaign, &campaigns);
         closest.explain(&mut words);
         let others = self.defeats.iter().filter(|other| other.campaign.candidate != closest.campaign.candidate);
         for other in others.take(EXPLAINED_MAX - 1) {

@@ -48,14 +48,18 @@ pub(super) enum End {
 }
 
 impl Ended {
-    /// Adds an episode that ends in `record`. Returns the record of its sentence, which is an earlier record if the last
+    /// Adds an episode that ends in `record`. Returns the first record of its sentence, which is an earlier record if the last
     /// sentence tells this episode as well.
     pub(super) fn push(&mut self, began: RecordId, record: &Record, end: End) -> RecordId {
         if let Some(last) = self.0.back_mut()
             && last.end.absorbs(&end)
         {
+            // "Why?" must see the cluster after the whole action.
+            if matches!(end, End::Happened(_)) {
+                (last.record, last.at) = (record.id, record.at);
+            }
             last.line = None;
-            return last.record;
+            return last.began;
         }
 
         self.0.retain(|episode| episode.began != began);

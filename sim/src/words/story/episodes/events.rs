@@ -5,46 +5,91 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::time::Duration;
 
-use raftarium_core::{Event, LogIndex, NodeId, Role};
+use raftarium_core::{Event, LogIndex, NodeId, Role, StepDownReason};
 
 use super::Topic;
 use super::servers::Servers;
 use super::words::{Decided, Words, names};
 use crate::model::command::Command;
-use crate::model::reason::{SNAPSHOT_RULE, Share, quorum_name};
+use crate::model::reason::SNAPSHOT_RULE;
 use crate::model::text::entries;
 use crate::model::trace::{LossReason, Record, TraceEvent};
 use crate::timeline::Timeline;
-use crate::words::story::{is_new_server, is_restart, sentence_in};
+use crate::words::story::{is_fault, is_new_server, is_restart, sentence_in};
 use crate::words::why::{Asks, Question, Thing};
+
+/// A timeline puts each command of an action one microsecond after the previous one.
+const SAME_ACTION: Duration = Duration::from_micros(1);
 
 #[derive(Clone, Debug)]
 pub(super) struct Happening {
     record: Record,
     /// The leader of the latest term just before it.
     leader: Option<NodeId>,
-    /// For a partition: the voters on the side of that leader.
-    side: Option<Share>,
+    /// The servers that crash, restart, pause or resume in this action.
+    pub(super) servers: Vec<NodeId>,
+    /// Whether the same action has healed all links before these servers come back.
+    heals_links: bool,
     /// The number of further commands that do the same in the same action.
     repeats: u32,
+}
+
+/// What happens to the process of a server.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Process {
+    Crashes,
+    Restarts,
+    Pauses,
+    Resumes,
+}
+
+/// The way in which a happening changes the voters that work together.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Effect {
+    /// A crash, a pause or a cut.
+    Loss,
+    /// The repair of a loss.
+    Return,
+    /// A leader steps down.
+    StepDown,
+    /// Any other fault or its repair, such as a slow link, whose effect no count shows.
+    Uncounted,
 }
 
 impl Happening {
     /// `None` if the record gets no sentence.
     pub(super) fn of(record: &Record, servers: &Servers) -> Option<Self> {
-        if !is_episode(record) {
-            return None;
-        }
+        is_episode(record).then(|| Self {
+            record: record.clone(),
+            leader: servers.leaders().pop(),
+            servers: Vec::from_iter(process(&record.what).map(|(server, _)| server)),
+            heals_links: false,
+            repeats: 0,
+        })
+    }
 
-        let leader = servers.leaders().pop();
-        let side = leader.zip(groups(&record.what)).and_then(|(leader, groups)| {
-            let is_grouped = |id| groups.iter().any(|group| group.contains(&id));
-            let is_beside = |id| groups.iter().any(|group| group.contains(&id) && group.contains(&leader));
-            let side =
-                Share::of(servers.membership(leader)?, |id| is_beside(id) || !is_grouped(id) && !is_grouped(leader));
-            Some(side.needing(servers.mistakes(leader).copies_to_commit()))
-        });
-        Some(Self { record: record.clone(), leader, side, repeats: 0 })
+    /// `None` if it is neither a fault, a repair nor the end of a leader.
+    pub(super) const fn effect(&self) -> Option<Effect> {
+        let command = match &self.record.what {
+            TraceEvent::Crashed { .. } | TraceEvent::DiskFull { .. } => return Some(Effect::Loss),
+            TraceEvent::Started { .. } => return Some(Effect::Return),
+            TraceEvent::Node { event: Event::SteppedDown { .. }, .. } => return Some(Effect::StepDown),
+            TraceEvent::Commanded(command) => command,
+            _ => return None,
+        };
+
+        match command {
+            Command::Partition { .. }
+            | Command::Isolate { .. }
+            | Command::Cut { .. }
+            | Command::Clog { .. }
+            | Command::Pause { .. } => Some(Effect::Loss),
+            Command::Heal { .. } | Command::HealAll | Command::Unclog { .. } | Command::Resume { .. } => {
+                Some(Effect::Return)
+            }
+            _ if is_fault(command) => Some(Effect::Uncounted),
+            _ => None,
+        }
     }
 
     /// Whether it comes from outside of Raft.
@@ -60,40 +105,45 @@ impl Happening {
 
     /// Whether it is what an action has led to, and no mere side effect.
     pub(super) const fn is_result(&self) -> bool {
-        let is_side_effect = matches!(
-            self.record.what,
-            TraceEvent::Node { event: Event::SteppedDown { .. } | Event::Removed { .. }, .. }
-        );
-        !self.is_action() && !is_side_effect
+        !self.is_action() && !matches!(self.record.what, TraceEvent::Node { event: Event::Removed { .. }, .. })
     }
 
-    /// Returns the server that crashes, if that is what happens.
-    pub(super) const fn crashed(&self) -> Option<NodeId> {
-        match self.record.what {
-            TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => Some(server),
-            _ => None,
-        }
+    /// Whether this server crashes in it.
+    pub(super) fn crashes(&self, server: NodeId) -> bool {
+        self.process() == Some(Process::Crashes) && self.servers.contains(&server)
     }
 
-    /// Whether this sentence also tells `next`: it is the stop after a full disk, or it does the same to another
-    /// server or link. Counts such repeats.
+    fn process(&self) -> Option<Process> {
+        process(&self.record.what).map(|(_, process)| process)
+    }
+
+    /// Makes this sentence tell `next` as well, if that belongs to the same action: it does the same to another server or link,
+    /// it brings a server back after all links were healed, or it is the stop after a full disk.
     pub(super) fn absorbs(&mut self, next: &Self) -> bool {
-        if let (TraceEvent::DiskFull { server }, TraceEvent::Crashed { server: crashed, .. }) =
-            (&self.record.what, &next.record.what)
-        {
-            return server == crashed && self.record.at == next.record.at;
+        if next.record.at.since(self.record.at) > SAME_ACTION {
+            return false;
         }
 
-        let (TraceEvent::Commanded(first), TraceEvent::Commanded(second)) = (&self.record.what, &next.record.what)
-        else {
-            return false;
-        };
+        match (&self.record.what, &next.record.what) {
+            (TraceEvent::DiskFull { server }, TraceEvent::Crashed { server: crashed, .. }) => return server == crashed,
+            (TraceEvent::Commanded(Command::HealAll), _)
+                if matches!(next.process(), Some(Process::Restarts | Process::Resumes)) =>
+            {
+                self.heals_links = true;
+            }
+            _ if self.process().is_some() && self.process() == next.process() => {}
+            (TraceEvent::Commanded(first), TraceEvent::Commanded(second)) if does_the_same(first, second) => {
+                self.repeats += 1;
+                self.record.at = next.record.at;
+                return true;
+            }
+            _ => return false,
+        }
 
-        // A timeline puts each command of an action one microsecond after the previous one.
-        let is_right_away = next.record.at.since(self.record.at) <= Duration::from_micros(u64::from(self.repeats) + 1);
-        let absorbs = is_right_away && does_the_same(first, second);
-        self.repeats += u32::from(absorbs);
-        absorbs
+        self.record = next.record.clone();
+        self.servers.extend(&next.servers);
+        self.servers.sort_unstable();
+        true
     }
 
     /// Returns the server that starts for the first time, if that is what happens.
@@ -120,22 +170,34 @@ impl Happening {
             | TraceEvent::Node { event: Event::SnapshotInstalled { .. }, .. } => words.add_rule(SNAPSHOT_RULE),
             _ => {}
         }
-        words.has_effects = changes_reach(what);
+        words.has_effects = matches!(self.effect(), Some(Effect::Loss | Effect::Return))
+            || matches!(what, TraceEvent::Node { event: Event::PeerLostData { .. }, .. });
         words.question = question(what);
         words
     }
 
     fn text(&self, timeline: &Timeline) -> String {
-        if let Some((leader, side)) = self.leader.zip(self.side.as_ref()).filter(|(_, side)| !side.is_enough()) {
-            return format!("The network splits, and the leader {leader} has no {}.", quorum_name(side));
+        if let Some(process) = self.process().filter(|_| self.servers.len() > 1 || self.heals_links) {
+            let does = process.verb(self.servers.len());
+            let first = if self.heals_links { "All links are healed and " } else { "" };
+            return format!("{first}{} {does}.", names(&self.servers));
         }
 
         match &self.record.what {
             TraceEvent::Crashed { server, .. } if Some(*server) == self.leader => {
                 format!("The leader {server} crashes.")
             }
-            TraceEvent::Commanded(Command::Partition { groups }) if groups.len() == 1 && groups[0].len() > 1 => {
-                format!("{} are cut off from the others.", names(&groups[0]))
+            TraceEvent::Commanded(Command::Pause { server }) if Some(*server) == self.leader => {
+                format!("The leader {server} is paused.")
+            }
+            TraceEvent::Commanded(Command::Partition { groups }) if groups.concat().len() > 1 => {
+                "The network splits.".into()
+            }
+            TraceEvent::Node {
+                server,
+                event: Event::SteppedDown { reason: StepDownReason::HigherTerm { from }, .. },
+            } => {
+                format!("{server} sees the higher term of {from}, and steps down as leader.")
             }
             TraceEvent::Commanded(Command::Compact { server }) => match self.repeats {
                 0 => format!("{server} replaces its old entries with a snapshot."),
@@ -160,7 +222,6 @@ impl Happening {
                 Some(format!("Remove {peer}, and add a new server."))
             }
             TraceEvent::Commanded(Command::Compact { .. }) => Some("A snapshot keeps the data that they wrote.".into()),
-            TraceEvent::Crashed { server, .. } if Some(*server) == self.leader => Some("Its heartbeats stop.".into()),
             _ => (self.repeats > 0).then(|| format!("The same goes for {} more.", self.repeats)),
         }
     }
@@ -221,29 +282,27 @@ fn does_the_same(first: &Command, second: &Command) -> bool {
     }
 }
 
-fn groups(what: &TraceEvent) -> Option<Vec<Vec<NodeId>>> {
-    match what {
-        TraceEvent::Commanded(Command::Partition { groups }) => Some(groups.clone()),
-        TraceEvent::Commanded(Command::Isolate { server }) => Some(Vec::from([Vec::from([*server])])),
-        _ => None,
-    }
+/// Returns the server whose process stops or goes on in this event.
+const fn process(what: &TraceEvent) -> Option<(NodeId, Process)> {
+    Some(match *what {
+        TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => (server, Process::Crashes),
+        TraceEvent::Started { server, .. } => (server, Process::Restarts),
+        TraceEvent::Commanded(Command::Pause { server }) => (server, Process::Pauses),
+        TraceEvent::Commanded(Command::Resume { server }) => (server, Process::Resumes),
+        _ => return None,
+    })
 }
 
-/// Whether an event can change which servers work together.
-const fn changes_reach(what: &TraceEvent) -> bool {
-    match what {
-        TraceEvent::Commanded(command) => matches!(
-            command,
-            Command::Partition { .. }
-                | Command::Isolate { .. }
-                | Command::Cut { .. }
-                | Command::Heal { .. }
-                | Command::HealAll
-                | Command::Pause { .. }
-                | Command::Resume { .. }
-        ),
-        TraceEvent::Node { event, .. } => matches!(event, Event::PeerLostData { .. }),
-        what => matches!(what, TraceEvent::Crashed { .. } | TraceEvent::Started { .. }),
+impl Process {
+    /// Returns the verb for this many servers.
+    const fn verb(self, servers: usize) -> &'static str {
+        let (one, several) = match self {
+            Self::Crashes => ("crashes", "crash"),
+            Self::Restarts => ("restarts", "restart"),
+            Self::Pauses => ("is paused", "are paused"),
+            Self::Resumes => ("is resumed", "are resumed"),
+        };
+        if servers == 1 { one } else { several }
     }
 }
 

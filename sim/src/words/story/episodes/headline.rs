@@ -4,20 +4,27 @@
 //! a server works on it. Otherwise, the latest *result* wins, such as a victory or an answer. Side effects, such as the
 //! lost elections of an isolated server, show only as long as the action has no result.
 //!
+//! A fault, a repair and any other sentence that leaves the question open go on to say whether writes can commit, which
+//! [`standing`](super::standing) decides.
+//!
 //! The choice depends only on the run and the moment, so a jump in time shows the same sentence as playing does.
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 use raftarium_core::Instant;
 
+use super::campaign::Campaign;
 use super::ended::End;
+use super::events::{Effect, Happening};
 use super::reach::Reach;
 use super::reader::Reader;
-use super::request::{Pending, is_read};
-use super::running::{LOSSES_TOLD, Running, contenders};
+use super::request::{Pending, is_read, no_copies};
+use super::running::{LOSSES_TOLD, Running, contenders, is_lost};
+use super::standing::{Standing, Verdict};
 use super::words::{Words, name};
-use super::{Line, Topic};
+use super::{Line, Meter, Topic};
 use crate::model::trace::RecordId;
 use crate::words::why::{Asks, Thing};
 
@@ -43,6 +50,28 @@ pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
     let stage = Stage { reader, reach };
     let line = if reader.requests.is_stream { stage.during_stream() } else { stage.after_action() };
     line.unwrap_or_else(|| stage.at_rest())
+}
+
+/// Returns the count that stands beside `headline` where no question depends on it.
+pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Option<Meter> {
+    // The count that has decided a vote or a write stays for a moment, so that the reader sees it reach the majority.
+    let is_recent = reach.view.now.since(headline.at) < reader.servers.usual.election_timeout_max;
+    if headline.meter.is_some() && (headline.topic == Topic::Running || is_recent) {
+        return headline.meter.clone();
+    }
+
+    // A fault or a step-down can take the sentence while a vote goes on.
+    let stage = Stage { reader, reach };
+    let is_open = |choice: Choice<'_>| stage.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
+    if let Some(Choice::Running(election)) = stage.best(RecordId(0), &is_open) {
+        return election.line(&reader.terms, reach)?.meter;
+    }
+
+    // In constant traffic, the label would otherwise change between each two writes.
+    match reach.newest_leader() {
+        Some(leader) if reader.requests.is_stream && headline.topic == Topic::Running => Some(no_copies(leader, reach)),
+        _ => Standing::of(reach).map(|standing| standing.meter()),
+    }
 }
 
 impl<'a> Stage<'a> {
@@ -92,11 +121,13 @@ impl<'a> Stage<'a> {
         let pending = self.reader.requests.pending.last()?;
         let name = name(&pending.request.op);
         match choice {
-            Choice::Running(Running::Election(_)) if !pending.is_forgotten && pending.is_searching(self.reach) => {
+            Choice::Running(Running::Election(_))
+                if !pending.is_forgotten && pending.is_searching(self.reach) && !self.is_lost(choice) =>
+            {
                 Some(format!("{name} waits for a leader."))
             }
             Choice::Ended(End::Happened(happening), _)
-                if pending.is_forgotten && happening.crashed() == Some(pending.request.server) =>
+                if pending.is_forgotten && happening.crashes(pending.request.server) =>
             {
                 Some(if is_read(&pending.request.op) {
                     format!("The client gets no answer to {name}.")
@@ -183,15 +214,81 @@ impl<'a> Stage<'a> {
             Choice::Ended(End::NotWon(_) | End::PreVote(_), _) if !reader.terms.campaigns.is_empty() => return None,
             Choice::Ended(End::NotWon(_) | End::PreVote(_) | End::CaughtUp(_), _) => false,
             Choice::Ended(End::Happened(_), line) if line.topic == Topic::Broken => return None,
+            // A later election has ended, so a fault or a repair is old news even when that leader is gone again.
+            Choice::Ended(End::Happened(happening), line) if happening.is_action() => {
+                let is_later_victory =
+                    |(end, won): (&End, &Line)| matches!(end, End::Won(_)) && won.record > line.record;
+                return (!reader.ended.episodes().any(is_later_victory)).then_some(Rank::SideEffect);
+            }
+            // The election that has deposed a leader began before the step-down, but its failure is the later news.
+            Choice::Ended(End::Happened(happening), _) if happening.effect() == Some(Effect::StepDown) => {
+                has_working_leader || !self.has_lost_election()
+            }
             Choice::Ended(End::Happened(happening), _) => happening.is_result(),
             Choice::Ended(End::Answered { .. } | End::Members(_), _) => true,
         };
         Some(if is_result { Rank::Result } else { Rank::SideEffect })
     }
 
+    /// Returns the candidates of a running election that reach enough voters. `None` for any other episode.
+    fn contenders<'b>(&'b self, choice: Choice<'b>) -> Option<Vec<&'b Campaign>> {
+        let Choice::Running(Running::Election(first)) = choice else { return None };
+        Some(contenders(first, &self.reader.terms, self.reach))
+    }
+
+    /// Whether this is an election whose candidates reach too few voters.
+    fn is_hopeless(&self, choice: Choice<'_>) -> bool {
+        self.contenders(choice).is_some_and(|contenders| contenders.is_empty())
+    }
+
+    /// Whether this is an election that none of its candidates can still win.
+    fn is_lost(&self, choice: Choice<'_>) -> bool {
+        self.contenders(choice).is_some_and(|contenders| is_lost(&contenders, self.reach))
+    }
+
+    /// Whether the voters have decided a running election against all its candidates.
+    fn has_lost_election(&self) -> bool {
+        let mut running = Running::all(self.reader).into_iter().map(Choice::Running);
+        running.any(|choice| self.is_lost(choice) && !self.is_hopeless(choice))
+    }
+
+    /// Adds what follows from a fault, a repair or a step-down.
+    fn with_consequence(&self, line: Line, happening: &Happening) -> Line {
+        let (Some(effect), Some(standing)) = (happening.effect(), Standing::of(self.reach)) else { return line };
+        let (verdict, goal) = (standing.verdict(), standing.goal());
+
+        // The large sentence tells the two changes that matter most.
+        let line = match (effect, verdict) {
+            (Effect::Uncounted, Verdict::Open) => return line,
+            (Effect::Loss, Verdict::Nowhere) => line.with_clause(&format!("and no {goal} is left")),
+            (Effect::Return, Verdict::Nowhere) => line.with_clause(&format!("but there is still no {goal}")),
+            (Effect::Return, Verdict::Commits) if standing.depends_on(&happening.servers) => {
+                line.with_clause(&format!("so the {goal} is back"))
+            }
+            _ => line,
+        };
+        line.with_further(&standing.sentence(verdict))
+    }
+
+    /// Adds whether writes can commit, if an episode that seems to lead nowhere leaves that open.
+    fn with_standing(&self, line: Line, running: Running<'_>) -> Line {
+        let is_searching = matches!(running, Running::Request(pending) if pending.is_searching(self.reach));
+        if !is_searching && !self.is_hopeless(Choice::Running(running)) {
+            return line;
+        }
+        let Some(standing) = Standing::of(self.reach) else { return line };
+
+        // The search of a client usually ends with the next election, which needs no announcement.
+        let verdict = standing.verdict();
+        if is_searching && verdict != Verdict::Nowhere { line } else { line.with_further(&standing.sentence(verdict)) }
+    }
+
     fn line(&self, choice: Choice<'_>) -> Option<Line> {
         match choice {
-            Choice::Running(running) => running.line(&self.reader.terms, self.reach),
+            Choice::Running(running) => {
+                Some(self.with_standing(running.line(&self.reader.terms, self.reach)?, running))
+            }
+            Choice::Ended(End::Happened(happening), line) => Some(self.with_consequence(line.clone(), happening)),
             // An old leader within reach learns of its successor before anybody could read the second sentence.
             Choice::Ended(End::Won(victory), line) => {
                 let winner = victory.campaign.candidate;

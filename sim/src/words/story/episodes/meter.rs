@@ -1,5 +1,7 @@
-//! The majority meter: who has voted or confirmed, as far as the counting server knows.
+//! The majority meter: the votes or the copies that a server has counted, or else the voters that it reaches.
 
+use alloc::boxed::Box;
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -10,7 +12,9 @@ use raftarium_core::{EntryId, Membership, NodeId, Term};
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Meter {
-    /// What is counted, such as `votes` or `confirmed`.
+    /// What is counted.
+    pub counts: Counts,
+    /// The same in words, such as `votes for S2`.
     pub label: String,
     /// The counting server.
     pub by: NodeId,
@@ -20,6 +24,25 @@ pub struct Meter {
     pub entry: Option<EntryId>,
     /// The voters. A joint membership has two groups, and the old voters come first (§6).
     pub groups: Vec<Group>,
+    /// The votes of a second candidate in the same term.
+    pub rival: Option<Box<Meter>>,
+}
+
+/// The things that a [`Meter`] can count.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Counts {
+    /// The votes of a candidate.
+    Votes,
+    /// The answers to the question whether a server could win.
+    PreVotes,
+    /// The copies of an entry.
+    Copies,
+    /// The voters that the leader reaches.
+    Reach,
+    /// The voters of the largest group, while there is no leader.
+    Group,
 }
 
 /// The count within one group of voters.
@@ -37,7 +60,7 @@ pub struct Group {
 impl Meter {
     /// Counts the voters among `counted`. `quorum` replaces the majority under a changed rule.
     pub(super) fn new(
-        label: impl Into<String>,
+        counts: Counts,
         by: NodeId,
         term: Term,
         membership: &Membership,
@@ -50,7 +73,19 @@ impl Meter {
             needed: quorum.map_or(majority(voters.len()), |quorum| quorum.min(voters.len())),
         };
         let groups = [membership.outgoing(), membership.voters()].into_iter().filter(|voters| !voters.is_empty());
-        Self { label: label.into(), by, term, entry: None, groups: groups.map(group).collect() }
+        let label = match counts {
+            Counts::Votes => "votes".into(),
+            Counts::PreVotes => "pre-votes".into(),
+            Counts::Copies => "copies".into(),
+            Counts::Reach => format!("{by} reaches"),
+            Counts::Group => "largest group".into(),
+        };
+        Self { counts, label, by, term, entry: None, groups: groups.map(group).collect(), rival: None }
+    }
+
+    /// Names the candidate in the label, because the sentence names several servers or none.
+    pub(super) fn with_candidate(self) -> Self {
+        Self { label: format!("{} for {}", self.label, self.by), ..self }
     }
 
     /// Whether each group has the voters that it needs.

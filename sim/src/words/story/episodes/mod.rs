@@ -1,10 +1,11 @@
 //! Tells a run as a story. Each election, request and change of the members is an *episode* with two sentences: one
-//! while it runs, and one for its result. A fault has one sentence. Counts are not in the sentences, but in their meters.
+//! while it runs, and one for its result. A fault has one sentence. Counts that change quickly are not in the sentences, but
+//! in their meters.
 //!
 //! A [`Story`] reads the trace up to the current moment of a timeline, and never beyond it. So it needs no history of its
 //! own: after a step back or a change of the branch, it reads the trace again. `reader.rs` finds the episodes in the trace.
 //! `ended.rs` keeps the finished ones, and `running.rs` words the others from the [`View`]. `headline.rs` chooses the
-//! sentence for the stage.
+//! sentence for the stage, and `standing.rs` adds whether writes can commit.
 //!
 //! The story has no verdicts and no reasons of its own. It states the decisions of the core, takes the fate of an entry
 //! from the [outlook](crate::outlook), and asks [`why`] for the rest.
@@ -24,6 +25,7 @@ mod request;
 mod requests;
 mod running;
 mod servers;
+mod standing;
 mod terms;
 mod words;
 
@@ -33,7 +35,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Instant};
 
-pub use self::meter::{Group, Meter};
+pub use self::meter::{Counts, Group, Meter};
 use self::reach::Reach;
 use self::reader::Reader;
 use self::running::Running;
@@ -148,6 +150,20 @@ impl Line {
         self
     }
 
+    /// Adds a sentence after the others.
+    fn with_further(mut self, sentence: &str) -> Self {
+        self.text += &format!(" {sentence}");
+        self
+    }
+
+    /// Continues the first sentence, before its full stop.
+    fn with_clause(mut self, clause: &str) -> Self {
+        let clause = format!(", {clause}");
+        self.text.insert_str(self.lead - ".".len(), &clause);
+        self.lead += clause.len();
+        self
+    }
+
     /// Returns the first sentence of [`Self::text`].
     #[doc(hidden)]
     #[must_use]
@@ -218,6 +234,15 @@ impl Story {
     #[must_use]
     pub fn headline(&self, view: &View) -> Line {
         headline::of(&self.reader, self.reach(view))
+    }
+
+    /// Returns the meter for free play, beside this `headline` of the same `view`. During a vote or a write, it counts the votes
+    /// or the copies. Otherwise, it shows whom the leader reaches, or the largest group that could elect a leader. A lesson uses
+    /// [`Line::meter`] instead, because that count would answer its questions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn meter(&self, view: &View, headline: &Line) -> Option<Meter> {
+        headline::meter(&self.reader, self.reach(view), headline)
     }
 
     /// Returns the time at which the text of the headline changes, if that happens until `limit` without a further

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Event, Membership, Node, NodeId};
 
-use super::meter::Meter;
+use super::meter::{Counts, Meter};
 use super::servers::Servers;
 use super::words::{Decided, Words};
 use crate::model::reason::{COMMIT_RULE, Reason, because, commit_rule};
@@ -14,9 +14,6 @@ use crate::model::trace::{Record, TraceEvent};
 use crate::outlook::{self, Fate, Prospect};
 use crate::timeline::Timeline;
 use crate::world::World;
-
-/// The label of a meter that counts copies.
-pub(super) const CONFIRMED: &str = "confirmed";
 
 #[derive(Clone, Debug)]
 pub(super) struct Proposal {
@@ -137,10 +134,10 @@ impl Proposal {
         }
 
         let quorum = servers.mistakes(leader).copies_to_commit();
-        let mut meter = Meter::new(CONFIRMED, leader, *term, members, &counted, quorum);
+        let mut meter = Meter::new(Counts::Copies, leader, *term, members, &counted, quorum);
         meter.entry = Some(*entry);
         if entry.term != self.entry.term {
-            meter.label = format!("{CONFIRMED} entry {}", entry.index);
+            meter.label += &format!(" of entry {}", entry.index);
         }
         Some(meter)
     }
@@ -194,9 +191,6 @@ impl Proposal {
     /// Forgets what is true only for the current moment, because the sentence about the entry is finished. Its meter
     /// keeps the servers that have made the majority, although others confirm later.
     pub(super) fn finish(&mut self) {
-        if let Some(meter) = self.commit.as_mut().and_then(|commit| commit.meter.as_mut()) {
-            meter.label += " first";
-        }
         (self.count, self.prospect) = (None, None);
     }
 }

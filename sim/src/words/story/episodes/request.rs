@@ -7,8 +7,8 @@ use alloc::vec::Vec;
 use raftarium_core::{Instant, NodeId};
 
 use super::Topic;
-use super::meter::Meter;
-use super::proposal::{CONFIRMED, Proposal};
+use super::meter::{Counts, Meter};
+use super::proposal::Proposal;
 use super::reach::Reach;
 use super::servers::Servers;
 use super::words::{Words, name};
@@ -109,8 +109,7 @@ impl Pending {
                 return running(format!("The client sends {name} to {}, which doesn’t lead.", server.id));
             };
             let mut words = running(copying(name, leader, reach));
-            let quorum = reach.servers.mistakes(leader.id).copies_to_commit();
-            words.meter = Some(Meter::new(CONFIRMED, leader.id, leader.term, &leader.membership, &[], quorum));
+            words.meter = Some(no_copies(leader, reach));
             return words;
         };
 
@@ -135,7 +134,12 @@ impl Pending {
                 running(format!("{} has inherited {name}, and copies it with an entry of its own term.", meter.by))
             }
             (None, None) => {
-                running(format!("{name} has lost its leader, and isn’t committed.")).with_detail(proposal.verdict())
+                let text = if reach.server(proposal.leader).is_some_and(|leader| leader.role.is_some()) {
+                    format!("{} has stepped down, and {name} isn’t committed.", proposal.leader)
+                } else {
+                    format!("{name} has lost its leader, and isn’t committed.")
+                };
+                running(text).with_detail(proposal.verdict())
             }
         }
     }
@@ -185,14 +189,21 @@ impl Pending {
             (Answer::NotLeader { server, .. }, None) if matches!(self.request.op, Op::Read { .. }) => {
                 failed(format!("{server} refuses {name}, because it knew no leader."))
             }
-            (Answer::NotLeader { server, .. }, None) => {
+            (Answer::NotLeader { server, leader }, None) => {
                 failed(format!("{server} refuses {name}, because it didn’t lead."))
+                    .with_detail(leader.map(|leader| format!("It tells the client that {leader} leads.")))
             }
             (Answer::Superseded { .. }, _) => failed(format!("{name} is not saved, and the client knows it."))
                 .with_detail(Some("A later leader has replaced its entry.".into())),
             _ => failed(format!("{name} fails: {}.", answered(answer))),
         }
     }
+}
+
+/// Returns the meter for a write that has not reached this leader yet.
+pub(super) fn no_copies(leader: &ServerView, reach: Reach<'_>) -> Meter {
+    let quorum = reach.servers.mistakes(leader.id).copies_to_commit();
+    Meter::new(Counts::Copies, leader.id, leader.term, &leader.membership, &[], quorum)
 }
 
 /// Words the work of a leader on an uncommitted entry.

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{ElectionReason, NodeId, Role};
 
-use super::campaign::{Campaign, candidates, is_split_vote};
+use super::campaign::{Campaign, candidates, is_split_vote, meter_of_contest};
 use super::election::EXPLAINED_MAX;
 use super::members::MemberChange;
 use super::reach::Reach;
@@ -91,10 +91,8 @@ fn election(first: &Campaign, terms: &Terms, reach: Reach<'_>) -> Option<Words> 
     } else {
         contested(&contenders, best, terms, reach)?
     };
-    words.meter = best.meter();
-    if let Some(meter) = words.meter.as_mut().filter(|_| contenders.len() != 1 || terms.losses >= LOSSES_TOLD) {
-        meter.label = format!("{} for {}", meter.label, best.candidate);
-    }
+    let is_named = contenders.len() == 1 && terms.losses < LOSSES_TOLD;
+    words.meter = if is_named { best.meter() } else { meter_of_contest(best, &contenders) };
     for campaign in contest(first, terms).iter().take(EXPLAINED_MAX) {
         words.add_reason(campaign.cause());
         campaign.explain_refusals(&mut words);
@@ -131,10 +129,13 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
         all.extend(terms.defeats.iter().map(|defeat| &defeat.campaign).filter(|it| it.term == term));
     }
 
-    let is_decided = !contenders.iter().any(|it| reach.server(it.candidate).is_some_and(|it| can_win(it, reach)));
+    let is_decided = is_lost(contenders, reach);
     let text = match best.deciding_refusal() {
         _ if is_decided && is_split_vote(&all) => {
-            format!("{} split the vote in term {term}.", candidates(&all))
+            // Each further name would be a new sentence to read.
+            let who = if all.len() == 2 { candidates(&all) } else { "Several candidates".into() };
+            let words = Words::new(Topic::Running, format!("{who} split the vote."));
+            return Some(words.with_detail(Some("Random timers will break the tie.".into())));
         }
         Some(refusal) if is_decided => {
             let quorum = quorum_name(&best.votes()?);
@@ -145,19 +146,24 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
         }
         _ if best.role == Role::PreCandidate => format!("{candidate} asks whether it could win term {term}."),
         _ => {
-            // The first sentence stays when a rival joins.
+            // The first sentence stays when a rival joins, and the second one when further rivals do.
             let (first, rivals) = contenders.split_first()?;
-            let are = if rivals.len() == 1 { "is a candidate" } else { "are candidates" };
-            let detail = match first.reason {
-                _ if !rivals.is_empty() => Some(format!("{} {are}, too.", candidates(rivals))),
-                ElectionReason::Timeout => Some("Its timer ran out.".into()),
-                ElectionReason::Requested | ElectionReason::Transfer => None,
+            let detail = match (rivals, first.reason) {
+                ([], ElectionReason::Timeout) => Some("Its timer ran out.".into()),
+                ([], ElectionReason::Requested | ElectionReason::Transfer) => None,
+                ([rival], _) => Some(format!("So does {}.", rival.candidate)),
+                _ => Some("So do others.".into()),
             };
             let text = format!("{} asks for votes in term {term}.", first.candidate);
             return Some(Words::new(Topic::Running, text).with_detail(detail));
         }
     };
     Some(Words::new(Topic::Running, text))
+}
+
+/// Whether none of these candidates can still win.
+pub(super) fn is_lost(contenders: &[&Campaign], reach: Reach<'_>) -> bool {
+    !contenders.iter().any(|it| reach.server(it.candidate).is_some_and(|it| can_win(it, reach)))
 }
 
 /// Whether the reachable voters that have not replied yet could complete a majority.

@@ -1,20 +1,29 @@
-//! The facts about each server that the trace tells: its role, its members and the end of its log.
+//! The facts about each server that the trace tells: its role, its members, its rules and the end of its log.
 
 use alloc::vec::Vec;
 
-use raftarium_core::{Event, LogIndex, Membership, Mistakes, NodeId, Term};
+use raftarium_core::{Event, LogIndex, Membership, Mistakes, NodeId, Settings, Term};
 
 use crate::model::command::Command;
+use crate::model::disk::DiskSettings;
+use crate::model::link::LinkSettings;
 use crate::model::order::Order;
 use crate::model::trace::TraceEvent;
 use crate::timeline::Timeline;
 use crate::world::World;
 
+/// With a higher loss of messages, elections and commits can take very long.
+const LOSS_PPM_MAX: u32 = 200_000;
+
 #[derive(Clone, Debug, Default)]
 pub(super) struct Servers {
     all: Vec<Server>,
-    /// The rules of the setup.
-    usual_mistakes: Mistakes,
+    /// The settings, the links and the disks of the setup.
+    pub(super) usual: Settings,
+    usual_link: LinkSettings,
+    usual_disk: DiskSettings,
+    /// Whether the run is the recording of real servers.
+    pub(super) is_recorded: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -28,6 +37,8 @@ struct Server {
     successor: Option<NodeId>,
     /// The rules that a command has given the server, in place of the rules of the setup.
     mistakes: Option<Mistakes>,
+    /// Whether a command has done something to the server that no view shows, such as wiping its disk.
+    has_hidden_fault: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -40,14 +51,20 @@ struct Members {
 impl Servers {
     /// Returns the servers before the first kept record.
     pub(super) fn at_start(timeline: &Timeline) -> Self {
-        let mut servers =
-            Self { all: Self::with_first_members(timeline), usual_mistakes: timeline.setup().raft.mistakes };
+        let setup = timeline.setup();
+        let mut servers = Self {
+            all: Self::with_first_members(timeline),
+            usual: setup.raft.clone(),
+            usual_link: setup.link,
+            usual_disk: setup.disk,
+            is_recorded: timeline.world().is_recorded() || timeline.world().is_foreign(),
+        };
 
         // The timeline keeps the commands whose records it has dropped.
         let first = timeline.records().first().map(|record| record.at);
         for timed in timeline.commands().iter().take_while(|timed| Some(timed.at) < first) {
             if timeline.world().check_names(&timed.command).is_ok() {
-                servers.read_rules(&timed.command);
+                servers.read_command(&timed.command);
             }
         }
         servers
@@ -76,29 +93,69 @@ impl Servers {
         match what {
             TraceEvent::Started { server, last, .. } => self.get_mut(*server).start(*last),
             TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => self.get_mut(*server).leads = None,
-            TraceEvent::Commanded(Command::Wipe { server }) => self.get_mut(*server).last = LogIndex::ZERO,
-            TraceEvent::Commanded(command) => self.read_rules(command),
+            TraceEvent::Commanded(command) => self.read_command(command),
             TraceEvent::Node { server, event } => self.get_mut(*server).read(event),
             _ => {}
         }
     }
 
-    fn read_rules(&mut self, command: &Command) {
-        match command {
-            Command::MakeMistakes { server, mistakes } => self.get_mut(*server).mistakes = Some(*mistakes),
-            Command::Configure { server, settings } => self.get_mut(*server).mistakes = Some(settings.mistakes),
+    fn read_command(&mut self, command: &Command) {
+        match *command {
+            Command::MakeMistakes { server, mistakes } => self.get_mut(server).mistakes = Some(mistakes),
+            Command::Configure { server, ref settings } => {
+                self.get_mut(server).mistakes = Some(settings.mistakes);
+                self.get_mut(server).has_hidden_fault |= !self.suits(settings);
+            }
+            Command::Wipe { server } => {
+                self.get_mut(server).last = LogIndex::ZERO;
+                self.get_mut(server).has_hidden_fault = true;
+            }
+            Command::FlipBit { server, .. }
+            | Command::CrashAfter { server, .. }
+            | Command::Attack { to: server, .. } => {
+                self.get_mut(server).has_hidden_fault = true;
+            }
             _ => {}
         }
     }
 
+    /// Whether the timeouts leave time for a heartbeat and for an election, with the usual links and disks (§5.6).
+    fn suits(&self, settings: &Settings) -> bool {
+        let (link, disk) = (self.usual_link, self.usual_disk);
+        let round_trip = (link.latency_max + disk.write_max + disk.sync_max) * 2;
+
+        link.loss_ppm <= LOSS_PPM_MAX
+            && !(disk.lies || disk.stalled || disk.full)
+            && settings.heartbeat_interval + round_trip < settings.election_timeout_min
+            && settings.election_timeout_min + round_trip < settings.election_timeout_max
+    }
+
+    /// Whether a server does its part, as far as that depends on its settings and on earlier commands.
+    pub(super) fn is_sound(&self, server: NodeId) -> bool {
+        self.suits(&self.usual) && !self.get(server).is_some_and(|server| server.has_hidden_fault)
+    }
+
+    pub(super) fn is_usual_disk(&self, disk: DiskSettings) -> bool {
+        disk == self.usual_disk
+    }
+
+    /// Whether all servers follow the same rules, which differ from Raft at most in their quorums.
+    pub(super) fn follow_rules(&self) -> bool {
+        let rules = self.mistakes(NodeId(1));
+        let quorums = [rules.votes_to_win(), rules.copies_to_commit()].into_iter().flatten().count();
+
+        (rules.is_empty() || rules.names().count() == quorums)
+            && self.all.iter().all(|server| server.mistakes.unwrap_or(self.usual.mistakes) == rules)
+    }
+
     /// Returns the rules that a server breaks or changes.
     pub(super) fn mistakes(&self, server: NodeId) -> Mistakes {
-        self.get(server).and_then(|server| server.mistakes).unwrap_or(self.usual_mistakes)
+        self.get(server).and_then(|server| server.mistakes).unwrap_or(self.usual.mistakes)
     }
 
     /// Whether any server counts to another number than a majority.
     pub(super) fn have_changed_quorums(&self) -> bool {
-        let mut rules = self.all.iter().map(|server| server.mistakes.unwrap_or(self.usual_mistakes));
+        let mut rules = self.all.iter().map(|server| server.mistakes.unwrap_or(self.usual.mistakes));
         rules.any(|rules| rules.votes_to_win().is_some() || rules.copies_to_commit().is_some())
     }
 
@@ -171,6 +228,6 @@ impl Server {
 }
 
 /// Returns the index of a server in a list that starts with S1.
-fn position(server: NodeId) -> usize {
+pub(super) fn position(server: NodeId) -> usize {
     usize::try_from(server.0).unwrap_or(0).saturating_sub(1)
 }

@@ -1,7 +1,7 @@
 //! Decides what the majority meter counts beside the text of a lesson or of the tour: votes, copies, or marks.
 
 use raftarium_sim::core::{NodeId, Term};
-use raftarium_sim::story::{Group, Meter, Topic};
+use raftarium_sim::story::{Counts, Group, Meter, Topic};
 
 use super::{beginning_of_beat, primer};
 use crate::picture::primer::Concept;
@@ -10,14 +10,12 @@ use crate::picture::words::Word;
 use crate::state::State;
 use crate::state::learn::lesson::Taught;
 
-/// The story's label for the copies of an entry that no log has yet.
-const COPIES: &str = Word::Confirmed.english();
 /// A lesson has at most this many elections and requests at a time.
 const RUNNING_MAX: usize = 4;
 
 /// Returns the meter of the displayed moment, with its label in the reader's language.
 pub(crate) fn meter(state: &State) -> Option<Meter> {
-    let Some(taught) = state.place.lesson() else { return state.run.headline.line.meter.clone() };
+    let taught = state.place.lesson()?;
     if let Some((_, size)) = taught.groups() {
         return of_marks(state, size);
     }
@@ -32,9 +30,11 @@ pub(crate) fn meter(state: &State) -> Option<Meter> {
         return Some(meter);
     }
 
+    // The tour has no words for a second candidate.
+    meter.rival = None;
     let primer = primer(state);
-    let (concept, label) = if meter.entry.is_some() || meter.label == COPIES {
-        (Concept::Replication, Word::Confirmed)
+    let (concept, label) = if meter.counts == Counts::Copies {
+        (Concept::Replication, Word::Copies)
     } else {
         (Concept::Votes, Word::VotesCounted)
     };
@@ -70,7 +70,8 @@ fn of_marks(state: &State, size: usize) -> Option<Meter> {
 
     let Marked { name, servers, colour } = groups.pop()?;
     let group = Group { counted: servers, voters: state.run.view.servers.len(), needed: size };
-    Some(Meter { label: name, by: NodeId(1), term: colour, entry: None, groups: vec![group] })
+    let (by, groups) = (NodeId(1), vec![group]);
+    Some(Meter { counts: Counts::Group, label: name, by, term: colour, entry: None, groups, rival: None })
 }
 
 /// Returns the two groups of a question for marks, or else none.

@@ -356,7 +356,7 @@ fn the_tour_invites_only_the_clicks_that_do_something() {
 #[test]
 fn the_meter_of_the_tour_counts_what_its_screen_is_about() {
     let cases =
-        [("copies", Some("confirmed")), ("choose", None), ("elected", Some("votes")), ("other-side", Some("votes"))];
+        [("copies", Some("copies")), ("choose", None), ("elected", Some("votes")), ("other-side", Some("votes"))];
     for (screen, expected) in cases {
         let state = Viewer::default().watch_beat(fixture::tour(&format!("#tour&screen={screen}")));
         assert_eq!(meter(&state).map(|meter| meter.label).as_deref(), expected, "{screen}");

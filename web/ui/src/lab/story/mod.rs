@@ -66,7 +66,7 @@ pub(crate) fn Story(Props { told, view, actions, awaits_play }: &Props) -> Html 
                 lead={coloured(lead, view)}
                 detail={detail.map(|detail| coloured(detail, view))}
                 why={headline.and_then(|line| asked.why(line))}
-                meter={headline.and_then(|line| line.meter.clone())}
+                meter={told.meter.clone()}
             />
             if let Some(line) = explained {
                 <section class="panel explanation" aria-label="Reason">

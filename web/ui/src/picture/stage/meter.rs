@@ -17,10 +17,19 @@ pub(super) struct Props {
     pub(super) words: Words,
 }
 
-/// The meter, with a row for each group of voters.
+/// A group of voters, with the name that tells it from a second row.
+struct Row<'a> {
+    name: Option<&'a str>,
+    group: &'a Group,
+}
+
+/// The meter, with a row for each group of voters, or for each of two candidates.
 #[component]
 pub(super) fn MajorityMeter(Props { meter, words }: &Props) -> Html {
-    let rows = named_groups(meter).map(|(name, group)| {
+    let rows = rows(meter);
+    let class = classes!("meter", term::class(meter.term), (rows.len() > 1).then_some("two-rows"));
+
+    let rows = rows.into_iter().map(|Row { name, group }| {
         html! {
             <div class={classes!("voters", is_reached(group).then_some("reached"))}>
                 if let Some(name) = name {
@@ -30,21 +39,37 @@ pub(super) fn MajorityMeter(Props { meter, words }: &Props) -> Html {
             </div>
         }
     });
-
-    let is_joint = meter.groups.len() > 1;
-    let class = classes!("meter", term::class(meter.term), is_joint.then_some("joint"));
     html! {
         <div {class} role="img" aria-label={description(meter, words)}>
-            <span class="counts">{ &meter.label }</span>
+            if meter.rival.is_none() {
+                <span class="counts">{ &meter.label }</span>
+            }
             <div>{ for rows }</div>
         </div>
     }
 }
 
+fn rows(meter: &Meter) -> Vec<Row<'_>> {
+    if meter.rival.is_none() {
+        return groups(meter);
+    }
+    let candidates = candidates(meter).into_iter();
+    candidates.map(|candidate| Row { name: Some(&candidate.label), group: &candidate.groups[0] }).collect()
+}
+
+/// Returns the meter and its rival, in an order that stays when the other candidate gets ahead.
+fn candidates(meter: &Meter) -> Vec<&Meter> {
+    match meter.rival.as_deref() {
+        Some(rival) if rival.by < meter.by => vec![rival, meter],
+        Some(rival) => vec![meter, rival],
+        None => vec![meter],
+    }
+}
+
 /// Returns the groups. They have names only in a joint membership.
-fn named_groups(meter: &Meter) -> impl Iterator<Item = (Option<&'static str>, &Group)> {
+fn groups(meter: &Meter) -> Vec<Row<'_>> {
     let names = if meter.groups.len() > 1 { [Some("old"), Some("new")] } else { [None; 2] };
-    names.into_iter().zip(&meter.groups)
+    names.into_iter().zip(&meter.groups).map(|(name, group)| Row { name, group }).collect()
 }
 
 const fn is_reached(group: &Group) -> bool {
@@ -98,8 +123,12 @@ fn name_of_goal<'a>(group: &Group, words: &'a Words) -> &'a str {
 
 /// Returns the meter in words, such as "votes: 2 of 5 (S4, S3). The majority of 3 is not reached."
 fn description(meter: &Meter, words: &Words) -> String {
-    let groups: Vec<String> = named_groups(meter).map(|(name, group)| describe_group(name, group, words)).collect();
-    format!("{}: {}", meter.label, groups.join(" "))
+    let mut parts = Vec::new();
+    for meter in candidates(meter) {
+        parts.push(format!("{}:", meter.label));
+        parts.extend(groups(meter).into_iter().map(|Row { name, group }| describe_group(name, group, words)));
+    }
+    parts.join(" ")
 }
 
 fn describe_group(name: Option<&str>, group: &Group, words: &Words) -> String {
@@ -118,11 +147,17 @@ fn describe_group(name: Option<&str>, group: &Group, words: &Words) -> String {
 #[cfg(test)]
 mod tests {
     use raftarium_sim::core::{NodeId, Term};
+    use raftarium_sim::story::Counts;
 
     use super::*;
 
     fn group(counted: &[u64], voters: usize, needed: usize) -> Group {
         Group { counted: counted.iter().copied().map(NodeId).collect(), voters, needed }
+    }
+
+    fn votes(by: u64, label: &str, groups: Vec<Group>) -> Meter {
+        let (by, label) = (NodeId(by), label.into());
+        Meter { counts: Counts::Votes, by, entry: None, label, term: Term(1), groups, rival: None }
     }
 
     #[test]
@@ -138,8 +173,20 @@ mod tests {
             ),
         ];
         for (groups, words) in cases {
-            let meter = Meter { by: NodeId(1), entry: None, label: "votes".into(), term: Term(1), groups };
-            assert_eq!(description(&meter, &Words::default()), words);
+            assert_eq!(description(&votes(1, "votes", groups), &Words::default()), words);
         }
+    }
+
+    #[test]
+    fn two_candidates_have_a_row_each_in_the_order_of_their_numbers() {
+        let rival = Some(Box::new(votes(2, "votes for S2", vec![group(&[2], 5, 3)])));
+        let meter = Meter { rival, ..votes(4, "votes for S4", vec![group(&[4, 5], 5, 3)]) };
+
+        assert_eq!(Vec::from_iter(rows(&meter).iter().filter_map(|row| row.name)), ["votes for S2", "votes for S4"]);
+        assert_eq!(
+            description(&meter, &Words::default()),
+            "votes for S2: 1 of 5 (S2). The majority of 3 is not reached. \
+             votes for S4: 2 of 5 (S4, S5). The majority of 3 is not reached."
+        );
     }
 }

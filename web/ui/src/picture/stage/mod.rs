@@ -52,8 +52,10 @@ pub(crate) struct Props {
 pub(crate) fn Headline(props: &Props) -> Html {
     let node = use_node_ref();
     let size = use_size(node.clone());
-    let places = props.meter.as_ref().map(|meter| meter.groups.iter().map(|group| group.voters).sum::<usize>());
-    let content = (props.lead.clone(), props.detail.clone(), props.why.is_some(), places);
+    let meter_size = props.meter.as_ref().map(|meter| {
+        (meter.label.len(), meter.rival.is_some(), meter.groups.iter().map(|group| group.voters).sum::<usize>())
+    });
+    let content = (props.lead.clone(), props.detail.clone(), props.why.is_some(), meter_size);
     use_effect_with((node.clone(), size, content), |(node, ..)| {
         if let Some(frame) = node.cast::<Element>() {
             fit_type(&frame);

@@ -21,9 +21,9 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::World;
-use raftarium_sim::story::Line;
 use yew::Reducible;
 
+use crate::state::headline::Headline;
 use crate::state::{About, Action, PanelAction, PlaybackAction, State, recorded, set_latest};
 
 /// Panels follow an action at once, and playback at this interval of real time. People read no faster, and a shorter
@@ -59,8 +59,8 @@ impl Reducible for State {
 
         // The ring shows a win or a commit at once, and the panels must not contradict it. A new sentence never waits.
         // Under load, every other update of the marks and the meter does.
-        let has_new_sentence = state.headlines_differ(&self, |new, old| new.text != old.text);
-        let has_new_count = state.headlines_differ(&self, |new, old| new.meter != old.meter);
+        let has_new_sentence = state.headlines_differ(&self, |new, old| new.line.text != old.line.text);
+        let has_new_count = state.headlines_differ(&self, |new, old| new.meter != old.meter || new.line.meter != old.line.meter);
         let is_due = !is_frame || !state.playback.playing || state.panels_age >= PANEL_INTERVAL || has_new_sentence;
         if is_due || !state.panels_hurried && (has_new_count || state.passes_a_mark_since(&self)) {
             state.panels_hurried = !is_due;
@@ -83,8 +83,8 @@ impl State {
             || self.run.clusters().zip(before.run.clusters()).any(|(new, old)| !Rc::ptr_eq(&new.view, &old.view))
     }
 
-    fn headlines_differ(&self, before: &Self, differ: fn(&Line, &Line) -> bool) -> bool {
-        self.run.clusters().zip(before.run.clusters()).any(|(new, old)| differ(&new.headline.line, &old.headline.line))
+    fn headlines_differ(&self, before: &Self, differ: fn(&Headline, &Headline) -> bool) -> bool {
+        self.run.clusters().zip(before.run.clusters()).any(|(new, old)| differ(&new.headline, &old.headline))
     }
 
     fn passes_a_mark_since(&self, before: &Self) -> bool {

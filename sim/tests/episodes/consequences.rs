@@ -1,0 +1,159 @@
+//! Each fault and each repair says whether writes can commit, and the meter shows the count behind it. The page's random visits
+//! try these claims in copies of their runs.
+
+use raftarium_sim::core::{Mistakes, NodeId, Settings};
+use raftarium_sim::story::Meter;
+use raftarium_sim::{ClientId, Command, DiskSettings, Op, Setup};
+
+use super::Watched;
+
+impl Watched {
+    fn meter(&self) -> Meter {
+        self.story.meter(&self.timeline.view(), &self.headline()).expect("a simulated run has a meter")
+    }
+
+    /// Returns the label of the meter, and the numbers of its servers.
+    fn count(&self) -> (String, Vec<u64>) {
+        let meter = self.meter();
+        (meter.label, meter.groups[0].counted.iter().map(|id| id.0).collect())
+    }
+}
+
+fn crash(id: u64) -> Command {
+    Command::Crash { server: NodeId(id) }
+}
+
+fn restart(id: u64) -> Command {
+    Command::Restart { server: NodeId(id) }
+}
+
+fn pause(id: u64) -> Command {
+    Command::Pause { server: NodeId(id) }
+}
+
+fn split(ids: &[u64]) -> Command {
+    Command::Partition { groups: vec![ids.iter().copied().map(NodeId).collect()] }
+}
+
+fn cut_one_way(from: u64, to: u64) -> Command {
+    Command::Cut { from: NodeId(from), to: NodeId(to), both: false }
+}
+
+#[test]
+fn one_rule_words_crashes_pauses_cuts_and_their_repairs() {
+    let stall =
+        |id| Command::SetDisk { server: NodeId(id), settings: DiskSettings { stalled: true, ..Default::default() } };
+
+    // Each case has its actions, and the sentence after the last one. S1 leads.
+    let cases = [
+        (vec![vec![crash(5)]], "S5 crashes. S1 reaches a majority, so writes can commit."),
+        (
+            vec![vec![crash(5)], vec![pause(4)], vec![crash(3)]],
+            "S3 crashes, and no majority is left. S1 reaches only 2 of 5 voters, so no write can commit.",
+        ),
+        (
+            vec![vec![crash(3), crash(4), crash(5)], vec![restart(3), restart(4), restart(5)]],
+            "S3, S4 and S5 restart, so the majority is back. S1 reaches a majority, so writes can commit.",
+        ),
+        (vec![vec![pause(1)]], "The leader S1 is paused. Writes resume after the majority’s next election."),
+        (vec![vec![split(&[1, 2])]], "The network splits. S1 reaches no majority, and can’t commit."),
+        (
+            vec![vec![crash(1)], vec![split(&[2, 3])]],
+            "The network splits, and no majority is left. The largest group has only 2 of 5 voters, so no write can commit.",
+        ),
+        (
+            vec![vec![crash(5), split(&[2, 3])], vec![Command::HealAll, restart(5)]],
+            "All links are healed and S5 restarts. S1 reaches a majority, so writes can commit.",
+        ),
+        (
+            vec![(1..=5).map(crash).collect()],
+            "S1, S2, S3, S4 and S5 crash, and no majority is left. All servers are down, so no write can commit.",
+        ),
+        // S5 hears no heartbeats, but its requests for votes arrive, so the count doesn't decide.
+        (
+            vec![vec![cut_one_way(1, 5)]],
+            "The link from S1 to S5 is cut. S1 reaches 4 of 5 voters, which is a majority.",
+        ),
+        (vec![vec![stall(2)]], "The disk of S2 now finishes no writes. S1 reaches a majority, so writes can commit."),
+        (vec![vec![stall(1)]], "The disk of S1 now finishes no writes."),
+    ];
+
+    for (actions, sentence) in cases {
+        let mut watched = Watched::new(Setup::default());
+        actions.into_iter().for_each(|action| watched.at_once(action, 1));
+        assert_eq!(watched.headline().text, sentence);
+    }
+}
+
+#[test]
+fn a_leader_that_could_not_be_elected_again_gets_only_its_count() {
+    let mistakes = Mistakes::NONE.with_votes_to_win(4).with_copies_to_commit(2);
+    let mut watched = Watched::new(Setup { raft: Settings { mistakes, ..Setup::default().raft }, ..Setup::default() });
+
+    watched.at_once([crash(3), crash(4), crash(5)], 1);
+
+    assert_eq!(watched.headline().detail(), "S1 reaches 2 of 5 voters, which is a quorum.");
+}
+
+#[test]
+fn a_write_to_a_cluster_that_is_down_says_so() {
+    let mut watched = Watched::new(Setup::default());
+    watched.at_once((1..=5).map(crash), 1);
+
+    let op = Op::Put { key: "x".into(), value: "1".into() };
+    watched.act(Command::Request { client: ClientId(1), server: None, op }, 50);
+
+    assert_eq!(watched.headline().detail(), "All servers are down, so no write can commit.");
+    assert_eq!(watched.count(), ("largest group".into(), vec![]));
+}
+
+#[test]
+fn a_resumed_leader_steps_down_in_words() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(pause(1), 1);
+    watched.act(Command::TimeOut { server: NodeId(3) }, 200);
+
+    watched.act(Command::Resume { server: NodeId(1) }, 300);
+
+    assert_eq!(watched.headline().lead(), "S1 sees the higher term of S3, and steps down as leader.");
+    assert_eq!(watched.count(), ("S3 reaches".into(), vec![3, 1, 2, 4, 5]));
+}
+
+#[test]
+fn a_returning_server_deposes_the_leader_in_words_and_the_repair_is_not_told_again() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(Command::Isolate { server: NodeId(5) }, 1_000);
+    watched.headlines.clear();
+
+    watched.act(Command::HealAll, 2_000);
+
+    let count = |start: &str| watched.headlines.iter().filter(|text| text.starts_with(start)).count();
+    assert_eq!(
+        (count("All links are healed"), count("S1 sees the higher term of S5")),
+        (1, 1),
+        "{:?}",
+        watched.headlines
+    );
+}
+
+#[test]
+fn the_meter_keeps_a_decisive_count_for_a_moment_and_then_shows_whom_the_leader_reaches() {
+    let mut watched = Watched::new(Setup::default());
+
+    watched.write(1, 1, "x");
+    assert!(watched.meter().label == "copies" && watched.meter().is_enough());
+
+    watched.wait(400);
+    assert_eq!(watched.count(), ("S1 reaches".into(), vec![1, 2, 3, 4, 5]));
+    assert_eq!(watched.headline().meter.expect("a lesson keeps this count").label, "copies");
+}
+
+#[test]
+fn further_candidates_of_a_large_cluster_get_no_further_sentences() {
+    for seed in 0..5 {
+        let watched = Watched::new(Setup { seed, servers: 51, ..Setup::default() });
+
+        let first_term = watched.headlines.iter().filter(|text| text.contains("term 1."));
+        assert!(first_term.count() <= 5, "{:?}", watched.headlines);
+    }
+}
