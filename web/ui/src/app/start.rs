@@ -15,7 +15,8 @@ use crate::state::{Place, Shelf, State, Wanted};
 /// error. Without an address, a first visit begins in the lab, and the course continues at its last beat.
 pub(crate) fn first_state() -> State {
     let by_link = location::text_at_start().len() > 1;
-    let mut state = State::new(Address::default().setup(), !prefers_reduced_motion());
+    let address = if by_link { Address::default() } else { Address::FIRST_VISIT };
+    let mut state = State::new(address.setup(), !prefers_reduced_motion());
     state.history = History::starting_at(StopId(random::id()));
     if by_link {
         open_address(&mut state);

@@ -140,6 +140,12 @@ impl fmt::Display for AddressError {
 }
 
 impl Address {
+    /// The run of a visit without an address. Links without a seed keep the default seed.
+    ///
+    /// With this seed, one server times out long before the others in each of the first three elections. The four buttons
+    /// therefore don't run into a split vote, which `lab/actions/tests/orders.rs` checks.
+    pub(crate) const FIRST_VISIT: Self = Self { seed: 760_308, servers: 5 };
+
     /// Returns the setup of the run.
     pub(crate) fn setup(self) -> Setup {
         let Self { seed, servers } = self;
