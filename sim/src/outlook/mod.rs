@@ -14,6 +14,8 @@ pub(crate) mod log;
 pub(crate) mod pending;
 pub(crate) mod plan;
 pub(crate) mod reasons;
+#[doc(hidden)]
+pub mod split_vote;
 #[cfg(test)]
 mod tests;
 pub mod writes;

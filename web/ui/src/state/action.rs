@@ -46,6 +46,7 @@ impl Action {
                     | RunAction::DoAll(_)
                     | RunAction::SetChaos(Some(_))
                     | RunAction::CutOrHeal(..)
+                    | RunAction::SplitVote
                     | RunAction::Compare(_)
                     | RunAction::Operate(_)
             ) | Self::Panel(PanelAction::Fill(_) | PanelAction::Choose(true) | PanelAction::ShowSaving(true))

@@ -84,6 +84,8 @@ pub(crate) enum RunAction {
     DoAll(Vec<Command>),
     /// Cuts a working link, or heals a cut one.
     CutOrHeal(NodeId, NodeId),
+    /// Searches for commands that split the vote, and executes them.
+    SplitVote,
     /// Submits the open form with these values.
     Submit(Vec<Field>),
     /// Turns random faults on, or turns them off and clears all faults.

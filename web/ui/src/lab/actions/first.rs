@@ -77,7 +77,7 @@ pub(crate) fn write(state: &State) -> Action {
     with_scene(state, |scene| scene.write(None))
 }
 
-fn crash_leader(view: &View) -> Action {
+pub(super) fn crash_leader(view: &View) -> Action {
     moves::crash_leader(view).unwrap_or_else(|| cannot("There is no leader now. Wait for an election."))
 }
 

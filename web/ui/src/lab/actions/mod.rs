@@ -8,6 +8,8 @@ pub(crate) mod menu;
 pub(crate) mod palette;
 pub(crate) mod press;
 pub(crate) mod repeats;
+#[cfg(test)]
+mod tests;
 pub(crate) mod verbs;
 
 pub(crate) use crate::lab::actions::buttons::{buttons, open_menu};

@@ -8,6 +8,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::outlook::split_vote;
 use raftarium_sim::story::commanded;
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timeline, World};
@@ -105,6 +106,26 @@ impl State {
             self.complain(About::Success, format!("Client {} gives up its earlier request.", client.0));
         }
         true
+    }
+
+    /// Causes a split vote. In a comparison, it splits the vote in both clusters, or else only in the first cluster.
+    pub(crate) fn split_vote(&mut self) {
+        let found = self.run.with_world(|first| {
+            let other = self.run.other.as_ref();
+            let in_both =
+                other.and_then(|it| it.state.run.with_world(|second| split_vote::find(&[first, second]).ok()));
+            in_both.map_or_else(|| split_vote::find(&[first]), Ok)
+        });
+
+        match found {
+            Ok(found) => {
+                // The search knows no later commands, so the wait must not run into them.
+                self.run.undone = true;
+                self.go_on(found.wait);
+                self.dispatch_all(found.commands);
+            }
+            Err(why) => self.complain(About::Command, sentence(&why.to_string())),
+        }
     }
 
     /// Advances the time. Random and repeated faults and the operator act only after the known part of the run, which

@@ -66,6 +66,7 @@ impl State {
             RunAction::Do(command) => _ = self.dispatch_all(vec![command]),
             RunAction::DoAll(commands) => _ = self.dispatch_all(commands),
             RunAction::CutOrHeal(from, to) => self.cut_or_heal(from, to),
+            RunAction::SplitVote => self.split_vote(),
             RunAction::Submit(fields) => self.submit(&fields),
             RunAction::SetChaos(chaos) => self.set_chaos(chaos),
             RunAction::EndRepeat(fault) => self.end_repeat(fault),

@@ -26,10 +26,6 @@ const FEW: usize = 9;
 /// The maximum number of messages to search.
 const MESSAGES: usize = 40;
 
-/// The best score of a setting or a story. An action with the word anywhere in its name is better, because the names of
-/// actions begin with a verb: "snapshot" finds "Take a snapshot" before the settings that begin with "Snapshot".
-const AFTER_ACTIONS: u32 = near(1, 3);
-
 /// The score of a word that is not in a name, but among the other words for the same thing.
 const BY_OTHER_WORD: u32 = 3;
 
@@ -174,9 +170,15 @@ const fn near(score: u32, distance: u32) -> u32 {
     4 * score + distance
 }
 
+/// Returns the best score of a setting or a story. An action with all words anywhere in its name is better, because the names
+/// of actions begin with a verb: "split vote" finds "Cause a split vote" before the definition of "split vote".
+const fn best_after_actions(words: &[String]) -> u32 {
+    near(words.len() as u32, 3)
+}
+
 /// Makes the score of a story or a definition comparable with the scores of actions.
-pub(super) fn after_actions(score: u32) -> u32 {
-    near(score, 3).max(AFTER_ACTIONS)
+pub(super) fn after_actions(score: u32, words: &[String]) -> u32 {
+    near(score, 3).max(best_after_actions(words))
 }
 
 /// Returns the actions and questions. If the text names no object, an action that fits several ones appears once, and
@@ -294,7 +296,7 @@ fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
     let hit = |field: Field| {
         // The identifiers consist of the words that other programs use, such as `pre_vote`.
         let also = format!("{} setting configure", field.id);
-        let score = near(score(&field.label, &also, words)?, 1).max(AFTER_ACTIONS);
+        let score = near(score(&field.label, &also, words)?, 1).max(best_after_actions(words));
         let says = if field.help.is_empty() { "Change this setting of all servers.".to_owned() } else { field.help };
         let (name, gives) = (format!("{}…", field.label), Gives::Setting(field.id));
         Some((score, Hit { kind: Kind::Settings, name, says, key: None, refused: false, gives }))
@@ -305,7 +307,7 @@ fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
 /// Returns the closest entries of the library. They need not have every word, so they follow the results that have each
 /// word in their name or among their other words.
 fn similar_questions(wish: Wish<'_>, words: &[String]) -> Vec<(u32, Hit)> {
-    let score = after_actions(BY_OTHER_WORD * words.len() as u32);
+    let score = after_actions(BY_OTHER_WORD * words.len() as u32, words);
     let hit = |entry: &Entry| Hit {
         kind: Kind::Questions,
         name: entry.question.clone(),
@@ -325,7 +327,7 @@ fn stories(shelf: Shelf, cards: &Cards, glossary: &Glossary, words: &[String]) -
         let long = || score("", &format!("{} {group} {}", card.look, card.source).to_lowercase(), words);
         let also = keywords::of_card(card, glossary);
         let score = score(&card.title, &also, words).or_else(|| Some(long()? + 6))?;
-        Some((after_actions(score), Hit::of_row(Kind::Lessons, Row::of_card(shelf, card))))
+        Some((after_actions(score, words), Hit::of_row(Kind::Lessons, Row::of_card(shelf, card))))
     };
     let mut found: Vec<(u32, Hit)> = cards.cards.iter().filter_map(hit).collect();
     found.order_by_key(|(score, _)| *score);
@@ -376,6 +378,7 @@ mod tests {
             ("wild", "Start wild chaos"),
             ("und", "Undo"),
             ("  SPLIT ", "Split the network…"),
+            ("split vote", "Cause a split vote"),
             ("--pre-vote", "PreVote…"),
             ("etcd", "Use etcd’s defaults"),
             ("consul", "Use Consul’s defaults"),

@@ -16,7 +16,7 @@ const QUESTION_WORDS: [&str; 5] = ["what", "is", "are", "does", "mean"];
 pub(super) fn tour(glossary: &Glossary, words: &[String]) -> Option<(u32, Hit)> {
     let row = Row::of_tour();
     let score = score(&row.title, &keywords::of_tour(glossary), words)?;
-    Some((after_actions(score), Hit::of_row(Kind::Lessons, row)))
+    Some((after_actions(score, words), Hit::of_row(Kind::Lessons, row)))
 }
 
 /// Returns the definitions whose terms match the words, with their scores.
@@ -32,7 +32,7 @@ pub(super) fn definitions(glossary: &Glossary, words: &[String]) -> Vec<(u32, Hi
     let mut found = Vec::new();
     for definition in glossary.alphabetical() {
         if let Some(score) = score(&definition.name, &definition.spellings(), &term) {
-            found.push((after_actions(score), Hit::of_row(Kind::Glossary, Row::of_term(definition))));
+            found.push((after_actions(score, &term), Hit::of_row(Kind::Glossary, Row::of_term(definition))));
         }
     }
     found
