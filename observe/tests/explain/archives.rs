@@ -26,7 +26,7 @@ pub(crate) const BY_HAND: &[Archive] = &[
     Archive { name: "by-hand-4.tar.xz", bytes: 21_124, checksum: 2_931_393_061 },
     Archive { name: "by-hand-5.tar.xz", bytes: 20_676, checksum: 832_982_503 },
     Archive { name: "by-hand-6.tar.xz", bytes: 24_588, checksum: 2_623_029_607 },
-    Archive { name: "by-hand-7.tar.xz", bytes: 16_732, checksum: 2_315_848_354 },
+    Archive { name: "by-hand-7.tar.xz", bytes: 16_712, checksum: 60_941_377 },
 ];
 
 fn all() -> impl Iterator<Item = &'static Archive<'static>> {

@@ -2,7 +2,7 @@
 
 use raftarium_observe::{Code, Report, Step};
 
-use crate::cases::{File, everyday_case, flat, recorded, report, with_lines, with_seed};
+use crate::cases::{File, everyday_case, flat, last_lines, recorded, report, with_lines, with_seed};
 
 /// The recordings in which servers leave, each with these servers.
 const DEPARTURES: [(&str, &[&str]); 6] = [
@@ -70,7 +70,11 @@ fn an_outage_after_a_replacement_is_the_answer() {
 
 #[test]
 fn a_leader_that_still_calls_a_removed_server_shows_no_cause() {
-    let text = flat(&everyday_case("vault-2.0.1-recovered-rotated").report().full_text());
+    // After a rotation, the log of v4 has only its last run, and lacks the recovery.
+    let (old, new) = everyday_case("vault-2.0.1-recovered-restarted").files.split_at(3);
+    let text = flat(&report(&[old, &last_lines(new, 53)].concat()).full_text());
+
+    assert!(!text.contains("recovered by force"), "{text}");
     assert!(!text.contains("couldn't reach v3") && !text.contains("A majority seems"), "{text}");
 }
 
