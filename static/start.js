@@ -46,7 +46,7 @@
 
     const pressed = type === "click" && target.closest?.("a, button, [role=button]");
     if (pressed) acknowledge(pressed);
-    kept.push({ path: pathTo(pressed || target), event, value: target.value });
+    kept.push({ id: (pressed || target).id, path: pathTo(pressed || target), event, value: target.value });
   };
 
   /** Whether the first election is still running. */
@@ -54,7 +54,8 @@
 
   const repeat = async () => {
     // A repeated event can change the page, and with it the meaning of the other paths.
-    const found = kept.map((one) => ({ ...one, target: elementAt(one.path) }));
+    // A later picture of the election can have a control in another place, but with the same ID.
+    const found = kept.map((one) => ({ ...one, target: (one.id && document.getElementById(one.id)) || elementAt(one.path) }));
     for (const { target, event, value } of found) {
       // Buttons such as "Crash the leader" would be refused.
       while (target.closest(".first") && lacksLeader()) {

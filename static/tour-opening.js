@@ -8,13 +8,13 @@
   const download = /** @type {HTMLElement} */ (document.querySelector("#app > .starting"));
   const templates = [...document.querySelectorAll("template")].filter((one) => one.matches(".tour-opening"));
   const opening = Object.assign(document.createElement("div"), { id: "tour-opening" });
+  /** @type {import("./opening-rings.js").ClosestRing} */
+  const closestRing = Reflect.get(globalThis, "closestRing");
 
   const NEXT = ".step-bar .primary";
   const BACK = ".step-bar button:first-child";
   /** @type {Record<string, string>} */
   const KEYS = { ArrowRight: NEXT, PageDown: NEXT, ArrowLeft: BACK, PageUp: BACK };
-  /** Scaling corrects the size of a ring, but not its shape, so the shape counts more in the choice of a ring. */
-  const SHAPE_WEIGHT = 4;
 
   /**
    * Finds a language as the program does: by its tag, and then by the browser languages that it serves.
@@ -58,13 +58,9 @@
 
   /** A screen comes with rings of several sizes, which all fill the same box. */
   const keepClosestRing = () => {
-    const misfit = (/** @type {SVGSVGElement} */ ring) => {
-      const [drawn, box] = [ring.viewBox.baseVal, ring.getBoundingClientRect()];
-      const otherShape = Math.abs(drawn.height / drawn.width - box.height / box.width);
-      return SHAPE_WEIGHT * otherShape + Math.abs(Math.log(drawn.width / box.width));
-    };
     const rings = [...opening.querySelectorAll("svg")].filter((svg) => svg.matches(".ring"));
-    for (const ring of rings.toSorted((one, other) => misfit(one) - misfit(other)).slice(1)) ring.remove();
+    const closest = closestRing(rings, /** @type {Element} */ (opening.querySelector(".stage")));
+    for (const ring of rings) if (ring !== closest) ring.remove();
   };
 
   const close = () => {

@@ -1,8 +1,11 @@
-//! The HTML that browsers need without the program: the opening view, the first screens of the tour, and the header of
-//! "Build".
+//! The HTML that browsers need without the program: the opening view, the pictures of its [`election`], the first
+//! screens of the tour, and the header of "Build".
 //!
-//! The first two are pictures of the page that visitors see before the program arrives. All three are files in the
+//! The first three are pictures of the page that visitors see before the program arrives. All four are files in the
 //! repository, because rendering them takes a native build of the page.
+
+mod election;
+mod sketch;
 
 use std::fs;
 use std::path::Path;
@@ -101,20 +104,35 @@ fn TourTemplate(props: &TemplateProps) -> Html {
 
 /// Renders a screen with a ring for each of the [`RING_SIZES`].
 fn screen_with_all_rings(state: &Rc<State>) -> String {
-    set_latest(state);
-    let screens = RING_SIZES.map(|size| {
-        ASSUMED.set(Some(size));
-        render::<TourScreen>(ScreenProps { state: Rc::clone(state) })
-    });
-    ASSUMED.set(None);
-
-    let rings: String = screens.iter().map(|screen| ring_in(screen)).collect();
-    screens[0].replacen(ring_in(&screens[0]), &rings, 1)
+    let screens = RING_SIZES.map(|size| render_at::<TourScreen>(state, size));
+    let rings: String = screens.iter().map(|screen| element_in(screen, "ring")).collect();
+    screens[0].replacen(element_in(&screens[0], "ring"), &rings, 1)
 }
 
-fn ring_in(screen: &str) -> &str {
-    let (_, stage) = screen.split_once("<div class=\"stage\">").expect("the screen has a ring");
-    stage.split_inclusive("</svg>").next().expect("the ring is an SVG")
+/// Renders a screen as if each of its measured elements had this size.
+fn render_at<C: BaseComponent<Properties = ScreenProps>>(state: &Rc<State>, size: Size) -> String {
+    set_latest(state);
+    ASSUMED.set(Some(size));
+    let screen = render::<C>(ScreenProps { state: Rc::clone(state) });
+    ASSUMED.set(None);
+    screen
+}
+
+/// Returns the first element with this class in rendered HTML.
+fn element_in<'a>(html: &'a str, class: &str) -> &'a str {
+    const ATTRIBUTE: &str = " class=\"";
+    let has_class = |at: &usize| {
+        let classes = html[at + ATTRIBUTE.len()..].split('"').next();
+        classes.is_some_and(|classes| classes.split(' ').any(|one| one == class))
+    };
+    let attribute = html.match_indices(ATTRIBUTE).map(|(at, _)| at).find(has_class).expect(class);
+    let rest = &html[html[..attribute].rfind('<').expect("a tag")..];
+
+    // The element ends where it has as many end tags of its name as start tags.
+    let name = rest[1..].split(' ').next().expect("a name");
+    let (start, end) = (format!("<{name}"), format!("</{name}>"));
+    let mut candidates = rest.match_indices(&end).map(|(at, _)| &rest[..at + end.len()]);
+    candidates.find(|element| element.matches(&start).count() == element.matches(&end).count()).expect("an end tag")
 }
 
 /// Renders the tour up to its first move, which only the program can make.

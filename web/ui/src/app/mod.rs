@@ -102,13 +102,13 @@ pub(crate) fn App() -> Html {
 }
 
 #[derive(Properties, PartialEq)]
-struct PageProps {
-    state: Rc<State>,
+pub(crate) struct PageProps {
+    pub(crate) state: Rc<State>,
 }
 
 /// The whole page, with its panels, menus and dialogs.
 #[component]
-fn Page(PageProps { state }: &PageProps) -> Html {
+pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
     let dispatch = use_dispatch();
     let calm = use_memo(state.panel_version, |_| State::clone(state));
     let told = use_memo(state.panel_version, |_| (!calm.has_simple_picture()).then(|| story::Props::of(&calm)));

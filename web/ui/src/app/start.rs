@@ -1,10 +1,13 @@
 //! The state in which the page starts.
 
 use std::rc::Rc;
+use std::time::Duration;
+
+use raftarium_sim::core::Instant;
 
 use crate::app::remember::take_released_task;
 use crate::app::wishes;
-use crate::browser::{location, prefers_reduced_motion, random};
+use crate::browser::{IN_BROWSER, document, location, prefers_reduced_motion, random};
 use crate::state::address::{Address, LAB};
 use crate::state::history::{History, StopId};
 use crate::state::learn::lesson::Learning;
@@ -40,8 +43,18 @@ pub(crate) fn first_state() -> State {
         state.playback.playing = false;
         state.place = Place::learn(Learning::Loading);
         state.history.holds_address = true;
+    } else if !by_link
+        && let Some(now) = picture_number("data-picture-now")
+        && let Some(read) = picture_number("data-picture-read-ms")
+    {
+        state.continue_opening(Instant::from_micros(now), Duration::from_millis(read));
     }
     state
+}
+
+/// Reads a number about the displayed picture of the election. `static/election-opening.js` sets these attributes.
+fn picture_number(attribute: &str) -> Option<u64> {
+    IN_BROWSER.then(document)?.document_element()?.get_attribute(attribute)?.parse().ok()
 }
 
 /// Opens the stop that this tab had before a reload, or else the link in the address bar.

@@ -39,8 +39,33 @@ pub(crate) struct Ink<'a> {
     pub(crate) opacity: f64,
 }
 
-/// Draws figures. The canvas refuses only invalid numbers, and such a figure is then missing in one frame.
-pub(crate) struct Brush<'a> {
+/// Draws figures: on the canvas, or as SVG for the generated pictures of the opening.
+pub(crate) trait Brush<'a> {
+    /// The width of the edge of a plate.
+    const PLATE_EDGE: f64 = 1.7;
+
+    /// Draws a path in the syntax of SVG.
+    fn shape(&self, pose: &Pose, path: &'static str, fill: &str, edge: &str, width: f64);
+
+    /// Draws a box with round corners. `half` is half its size.
+    fn plate(&self, pose: &Pose, half: Point, corner: f64, fill: &str, edge: &str);
+
+    /// Chooses the look of the following arcs and dots.
+    fn dip(&self, ink: Ink<'a>);
+
+    /// Draws this `part` of a circle, clockwise from the top.
+    fn arc(&self, centre: Point, radius: f64, part: f64);
+
+    fn line(&self, from: Point, to: Point);
+
+    fn dot(&self, centre: Point, radius: f64);
+
+    /// Draws a small text in the middle, moved down by `y`.
+    fn text(&self, pose: &Pose, text: &str, colour: &str, y: f64);
+}
+
+/// Draws on the canvas. It refuses only invalid numbers, and such a figure is then missing in one frame.
+pub(crate) struct CanvasBrush<'a> {
     context: CanvasRenderingContext2d,
     /// The ink that the canvas has. Most arcs and dots look alike, and each change makes the browser parse a colour.
     ink: Cell<Option<Ink<'a>>>,
@@ -48,13 +73,26 @@ pub(crate) struct Brush<'a> {
     has_font: Cell<bool>,
 }
 
-impl<'a> Brush<'a> {
+impl CanvasBrush<'_> {
     pub(crate) const fn new(context: CanvasRenderingContext2d) -> Self {
         Self { context, ink: Cell::new(None), has_font: Cell::new(false) }
     }
 
-    /// Draws a path in the syntax of SVG.
-    pub(crate) fn shape(&self, pose: &Pose, path: &'static str, fill: &str, edge: &str, width: f64) {
+    fn posed(&self, pose: &Pose, draw: impl FnOnce(&CanvasRenderingContext2d)) {
+        let context = &self.context;
+        context.save();
+        let _ = context.translate(pose.place.x, pose.place.y);
+        let _ = context.scale(pose.scale, pose.scale);
+        let _ = context.rotate(pose.turn);
+        context.set_global_alpha(pose.opacity);
+
+        draw(context);
+        context.restore();
+    }
+}
+
+impl<'a> Brush<'a> for CanvasBrush<'a> {
+    fn shape(&self, pose: &Pose, path: &'static str, fill: &str, edge: &str, width: f64) {
         let Some(path) = parsed(path) else { return };
         self.posed(pose, |context| {
             context.set_fill_style_str(fill);
@@ -65,8 +103,7 @@ impl<'a> Brush<'a> {
         });
     }
 
-    /// Draws a box with round corners. `half` is half its size.
-    pub(crate) fn plate(&self, pose: &Pose, half: Point, corner: f64, fill: &str, edge: &str) {
+    fn plate(&self, pose: &Pose, half: Point, corner: f64, fill: &str, edge: &str) {
         self.posed(pose, |context| {
             let (x, y) = (half.x - corner, half.y - corner);
             context.begin_path();
@@ -78,14 +115,13 @@ impl<'a> Brush<'a> {
 
             context.set_fill_style_str(fill);
             context.set_stroke_style_str(edge);
-            context.set_line_width(1.7);
+            context.set_line_width(Self::PLATE_EDGE);
             context.fill();
             context.stroke();
         });
     }
 
-    /// Chooses the look of the following arcs and dots.
-    pub(crate) fn dip(&self, ink: Ink<'a>) {
+    fn dip(&self, ink: Ink<'a>) {
         if self.ink.replace(Some(ink)) != Some(ink) {
             self.context.set_fill_style_str(ink.colour);
             self.context.set_stroke_style_str(ink.colour);
@@ -94,28 +130,27 @@ impl<'a> Brush<'a> {
         }
     }
 
-    /// Draws this `part` of a circle, clockwise from the top.
-    pub(crate) fn arc(&self, centre: Point, radius: f64, part: f64) {
+    fn arc(&self, centre: Point, radius: f64, part: f64) {
         self.context.begin_path();
         let _ = self.context.arc(centre.x, centre.y, radius, -FRAC_PI_2, TAU * part - FRAC_PI_2);
         self.context.stroke();
     }
 
-    pub(crate) fn line(&self, from: Point, to: Point) {
+    fn line(&self, from: Point, to: Point) {
         self.context.begin_path();
         self.context.move_to(from.x, from.y);
         self.context.line_to(to.x, to.y);
         self.context.stroke();
     }
 
-    pub(crate) fn dot(&self, centre: Point, radius: f64) {
+    fn dot(&self, centre: Point, radius: f64) {
         self.context.begin_path();
         let _ = self.context.arc(centre.x, centre.y, radius, 0.0, TAU);
         self.context.fill();
     }
 
-    /// Draws a small text in the middle, moved down by `y`. A shrunken figure gets no text, because nobody could read it.
-    pub(crate) fn text(&self, pose: &Pose, text: &str, colour: &str, y: f64) {
+    fn text(&self, pose: &Pose, text: &str, colour: &str, y: f64) {
+        // Nobody could read the text of a shrunken figure.
         if pose.scale < 1.0 {
             return;
         }
@@ -131,18 +166,6 @@ impl<'a> Brush<'a> {
             let _ = context.scale(1.0 / FINER, 1.0 / FINER);
             let _ = context.fill_text(text, 0.0, y * FINER);
         });
-    }
-
-    fn posed(&self, pose: &Pose, draw: impl FnOnce(&CanvasRenderingContext2d)) {
-        let context = &self.context;
-        context.save();
-        let _ = context.translate(pose.place.x, pose.place.y);
-        let _ = context.scale(pose.scale, pose.scale);
-        let _ = context.rotate(pose.turn);
-        context.set_global_alpha(pose.opacity);
-
-        draw(context);
-        context.restore();
     }
 }
 

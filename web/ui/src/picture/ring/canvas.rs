@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::canvas::fit;
 use crate::browser::theme;
-use crate::picture::ring::brush::Brush;
+use crate::picture::ring::brush::CanvasBrush;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::moment::Moment;
 use crate::picture::ring::paint::{Palette, Picture, is_blank, paint};
@@ -28,9 +28,18 @@ pub(crate) struct Props {
     pub(crate) tags: Rc<[Option<String>]>,
 }
 
+#[cfg(test)]
+thread_local! {
+    /// The contents of the canvas that was last rendered. `opening/sketch.rs` draws them without a browser.
+    pub(crate) static RENDERED: std::cell::Cell<Option<Props>> = const { std::cell::Cell::new(None) };
+}
+
 /// The canvas. It is the only part of the picture that is drawn again with every frame.
 #[component]
 pub(crate) fn Canvas(props: &Props) -> Html {
+    #[cfg(test)]
+    RENDERED.set(Some(props.clone()));
+
     let node = use_node_ref();
     let now = use_context::<Instant>().unwrap_or_default();
     let palette = use_mut_ref(|| None::<Palette>);
@@ -65,7 +74,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
             }
 
             if let Some(context) = fit(&canvas, ring.plan.size) {
-                paint(&Brush::new(context), palette, &picture);
+                paint(&CanvasBrush::new(context), palette, &picture);
             }
         }
     });

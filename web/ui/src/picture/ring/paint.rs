@@ -61,6 +61,13 @@ impl Palette {
         Self { colours: all("color"), tints: all("background-color") }
     }
 
+    /// Returns a palette whose colours are the names of their CSS classes.
+    #[cfg(test)]
+    pub(crate) fn of_classes() -> Self {
+        let tints = Self::CLASSES.map(|class| format!("{class} tint")).into();
+        Self { colours: Self::CLASSES.map(String::from).into(), tints }
+    }
+
     /// The index of the accent colour, which marks commands and the selection.
     pub(crate) const ACCENT: usize = 12;
 
@@ -112,7 +119,7 @@ pub(crate) struct Picture<'a> {
 }
 
 /// Draws all ripples, countdowns, disk writes and messages.
-pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Picture<'_>) {
+pub(crate) fn paint<'a>(brush: &impl Brush<'a>, palette: &'a Palette, picture: &Picture<'_>) {
     let Picture { ring, view, now, messages, moments, .. } = picture;
     for moment in *moments {
         ripple(brush, palette, picture, moment);
@@ -146,7 +153,12 @@ pub(crate) fn paint<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Pictu
 }
 
 /// Draws a wave that leaves a server: a small one for a new entry, and a large one for a win or a commit.
-fn ripple<'a>(brush: &Brush<'a>, palette: &'a Palette, Picture { ring, view, now, .. }: &Picture<'_>, moment: &Moment) {
+fn ripple<'a>(
+    brush: &impl Brush<'a>,
+    palette: &'a Palette,
+    Picture { ring, view, now, .. }: &Picture<'_>,
+    moment: &Moment,
+) {
     /// A leader's wave takes only this part of its moment, because a slower wave would seem to stand still.
     const OF_LEADER: f64 = 0.3;
     /// With reduced motion, a wave rests at this part of its way.
@@ -216,7 +228,13 @@ fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerVie
 }
 
 /// Draws the arcs around a server, which start at the top and shrink, and its unfinished disk writes.
-fn countdowns<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Picture<'_>, server: &ServerView, place: Point) {
+fn countdowns<'a>(
+    brush: &impl Brush<'a>,
+    palette: &'a Palette,
+    picture: &Picture<'_>,
+    server: &ServerView,
+    place: Point,
+) {
     let Picture { ring, now, longest, .. } = picture;
     let (colour, size) = (palette.term(Some(server.term)), size(ring));
     let arc = |radius: f64, Countdown { ink, left }: Countdown<'a>| {
@@ -243,7 +261,7 @@ fn countdowns<'a>(brush: &Brush<'a>, palette: &'a Palette, picture: &Picture<'_>
 }
 
 /// Draws a tag across the rim of the server at `place`, on the side that faces away from the links.
-fn tag(brush: &Brush<'_>, palette: &Palette, ring: &Ring, text: &str, term: Term, place: Point) {
+fn tag<'a>(brush: &impl Brush<'a>, palette: &Palette, ring: &Ring, text: &str, term: Term, place: Point) {
     let (scale, half, size) = (word_scale(ring), plate_for(text), ring.plan.size);
     let outward = if place.y <= ring.oval.centre.y + 1.0 { -1.0 } else { 1.0 };
     let wanted = Point::new(place.x, place.y + outward * (ring.radius + 0.6 * half.y * scale));
@@ -256,7 +274,7 @@ fn tag(brush: &Brush<'_>, palette: &Palette, ring: &Ring, text: &str, term: Term
 }
 
 /// Draws a heartbeat as a faint dot, and its reply as a faint ring.
-fn quiet<'a>(brush: &Brush<'a>, palette: &'a Palette, pose: &Pose, Mark { packet, flight, .. }: &Mark<'_>) {
+fn quiet<'a>(brush: &impl Brush<'a>, palette: &'a Palette, pose: &Pose, Mark { packet, flight, .. }: &Mark<'_>) {
     if flight.lost {
         let pose = Pose { opacity: 0.6 * pose.opacity, ..*pose };
         return brush.shape(&pose, "M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5", CLEAR, palette.bad(), 1.8);
@@ -271,7 +289,7 @@ fn quiet<'a>(brush: &Brush<'a>, palette: &'a Palette, pose: &Pose, Mark { packet
 }
 
 /// Draws a streak behind a word, so that a still picture tells who is speaking to whom.
-fn trail<'a>(brush: &Brush<'a>, palette: &'a Palette, Mark { packet, flight, half, .. }: &Mark<'_>) {
+fn trail<'a>(brush: &impl Brush<'a>, palette: &'a Palette, Mark { packet, flight, half, .. }: &Mark<'_>) {
     let longest = half.x * flight.heading.x.abs() + 3.4 * half.y;
     let colour = palette.term(packet.what.term);
     for (length, width) in [(longest, 0.25), (0.75 * longest, 0.5)] {
@@ -281,7 +299,13 @@ fn trail<'a>(brush: &Brush<'a>, palette: &'a Palette, Mark { packet, flight, hal
 }
 
 /// Draws a message as its word. Entries look like the cells of a log, other requests are round, and replies are hollow.
-fn speak(brush: &Brush<'_>, palette: &Palette, pose: &Pose, Mark { packet, flight, .. }: &Mark<'_>, word: &str) {
+fn speak<'a>(
+    brush: &impl Brush<'a>,
+    palette: &Palette,
+    pose: &Pose,
+    Mark { packet, flight, .. }: &Mark<'_>,
+    word: &str,
+) {
     let (term, glyph) = (packet.what.term, glyph(packet.what.kind));
     let half = plate_for(word);
     let corner = if matches!(glyph.shape, Shape::Block | Shape::Stack) { 4.5 } else { half.y };
@@ -296,7 +320,7 @@ fn speak(brush: &Brush<'_>, palette: &Palette, pose: &Pose, Mark { packet, fligh
 }
 
 /// Draws a message as its shape.
-fn message(brush: &Brush<'_>, palette: &Palette, pose: &Pose, mark: &Mark<'_>) {
+fn message<'a>(brush: &impl Brush<'a>, palette: &Palette, pose: &Pose, mark: &Mark<'_>) {
     let Mark { packet, flight, .. } = mark;
     let glyph = glyph(packet.what.kind);
     let colour = palette.term(packet.what.term);

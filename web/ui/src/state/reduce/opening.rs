@@ -14,6 +14,7 @@ use crate::state::address::{self, AHEAD_MAX, Address, Asked};
 use crate::state::foreign::{Foreign, Imported, Request};
 use crate::state::from_build::{FROM_BUILD, unpack};
 use crate::state::learn::lesson::Learning;
+use crate::state::pace::Text;
 use crate::state::reopened::Reopened;
 use crate::state::{
     About, BoardAction, Extras, Lab, NoticeAction, Offer, OpenAction, Place, Scheduled, Selection, State,
@@ -28,6 +29,13 @@ const PIECE: Duration = Duration::from_secs(5);
 const STEP: (Duration, u32) = (Duration::from_millis(500), 500);
 
 impl State {
+    /// Continues a first visit from the generated picture of the moment `at`, whose sentence was shown for the time `read`.
+    pub(crate) fn continue_opening(&mut self, at: Instant, read: Duration) {
+        self.go(|timeline| timeline.seek(at));
+        // The pace counts that time like a frame, but the run stays at the picture's moment.
+        self.playback.frame(&self.run, Text::Headline, read);
+    }
+
     pub(in crate::state) fn reduce_opening(&mut self, action: OpenAction) {
         match action {
             OpenAction::Begin(address) => self.begin(address),
