@@ -15,7 +15,7 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
   await person.button("Write").click();
   assert.equal(await person.headline(), "S1 copies x=1 to a majority before it answers the client.");
   await person.playUntil("x=1 is committed", async () => (await person.headline()) === "x=1 is committed, and the client knows it.");
-  assert.match(await person.stage.getByRole("img").getAttribute("aria-label"), /^confirmed first: [345] of 5 \(S1, S\d, S\d.* is reached\.$/);
+  assert.match(await person.stage.getByRole("img").getAttribute("aria-label"), /^copies: [345] of 5 \(S1, S\d, S\d.* is reached\.$/);
   await eventually("a screen reader gets the finished sentence", () => hasHeard(/x=1 is committed/));
 
   await person.button("Split").click();

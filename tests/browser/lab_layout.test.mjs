@@ -114,7 +114,7 @@ test("a long sentence is whole, and neither a sentence nor the meter moves the p
   }
 
   await person.shortcut("Home");
-  await person.stage.getByRole("img").waitFor({ state: "detached" });
+  await person.stage.getByRole("img", { name: /^largest group/ }).waitFor();
   for (const size of STAGE_WINDOWS) {
     await resize(page, size);
     assert.deepEqual(await picture(), withMeter[size], size);

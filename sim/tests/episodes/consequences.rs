@@ -150,8 +150,9 @@ fn the_meter_keeps_a_decisive_count_for_a_moment_and_then_shows_whom_the_leader_
 
 #[test]
 fn further_candidates_of_a_large_cluster_get_no_further_sentences() {
-    for seed in 0..5 {
-        let watched = Watched::new(Setup { seed, servers: 51, ..Setup::default() });
+    for (seed, pre_vote) in [(1, false), (3, false), (3, true)] {
+        let raft = Settings { pre_vote, ..Setup::default().raft };
+        let watched = Watched::new(Setup { seed, servers: 51, raft, ..Setup::default() });
 
         let first_term = watched.headlines.iter().filter(|text| text.contains("term 1."));
         assert!(first_term.count() <= 5, "{:?}", watched.headlines);

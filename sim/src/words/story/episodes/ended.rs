@@ -34,7 +34,7 @@ struct Episode {
 /// The end of an episode.
 #[derive(Clone, Debug)]
 pub(super) enum End {
-    Won(Victory),
+    Won(Box<Victory>),
     NotWon(Failure),
     PreVote(Defeat),
     /// Without an answer, the client has stopped waiting.

@@ -13,7 +13,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::Instant;
+use raftarium_core::{Instant, Role};
 
 use super::campaign::Campaign;
 use super::ended::End;
@@ -202,6 +202,7 @@ impl<'a> Stage<'a> {
         let Self { reader, reach } = *self;
         let has_working_leader = reach.newest_leader().is_some_and(|leader| reach.lacks_for_commit(leader).is_none());
         let is_result = match choice {
+            Choice::Running(Running::Election(campaign)) if self.follows_open_campaign(campaign) => return None,
             Choice::Running(Running::Election(campaign)) => {
                 !has_working_leader
                     || !contenders(campaign, &reader.terms, reach).is_empty() && reader.terms.losses == 0
@@ -244,6 +245,14 @@ impl<'a> Stage<'a> {
     /// Whether this is an election that none of its candidates can still win.
     fn is_lost(&self, choice: Choice<'_>) -> bool {
         self.contenders(choice).is_some_and(|contenders| is_lost(&contenders, self.reach))
+    }
+
+    /// Whether this is a pre-vote, and an earlier server can still win the same term. In a large cluster, the sentence would
+    /// otherwise jump from one server to the next.
+    fn follows_open_campaign(&self, campaign: &Campaign) -> bool {
+        let is_open = |earlier: &Campaign| !self.is_lost(Choice::Running(Running::Election(earlier)));
+        let mut earlier = self.reader.terms.campaigns.iter().filter(|it| it.began < campaign.began && !it.is_beaten);
+        campaign.role == Role::PreCandidate && earlier.any(|it| it.term == campaign.term && is_open(it))
     }
 
     /// Whether the voters have decided a running election against all its candidates.

@@ -146,13 +146,12 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
         }
         _ if best.role == Role::PreCandidate => format!("{candidate} asks whether it could win term {term}."),
         _ => {
-            // The first sentence stays when a rival joins, and the second one when further rivals do.
+            // The meter names the strongest rival. The words stay when further rivals join, or each would need time for reading.
             let (first, rivals) = contenders.split_first()?;
-            let detail = match (rivals, first.reason) {
-                ([], ElectionReason::Timeout) => Some("Its timer ran out.".into()),
-                ([], ElectionReason::Requested | ElectionReason::Transfer) => None,
-                ([rival], _) => Some(format!("So does {}.", rival.candidate)),
-                _ => Some("So do others.".into()),
+            let detail = match first.reason {
+                _ if !rivals.is_empty() => Some("It has a rival.".into()),
+                ElectionReason::Timeout => Some("Its timer ran out.".into()),
+                ElectionReason::Requested | ElectionReason::Transfer => None,
             };
             let text = format!("{} asks for votes in term {term}.", first.candidate);
             return Some(Words::new(Topic::Running, text).with_detail(detail));

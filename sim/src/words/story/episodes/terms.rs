@@ -78,7 +78,7 @@ impl Terms {
         for rival in &mut self.campaigns {
             rival.is_beaten |= rival.term == term;
         }
-        ended.push(victory.campaign.began, record, End::Won(victory));
+        ended.push(victory.campaign.began, record, End::Won(victory.into()));
     }
 
     /// Ends the campaign of a server, if it has one.

@@ -114,6 +114,18 @@ fn writes_and_elections_take_three_to_five_seconds_and_waits_are_shorter() {
 }
 
 #[test]
+fn a_large_cluster_does_not_wait_for_each_of_its_candidates() {
+    let mut elections = Vec::new();
+    for (seed, servers) in [(3, 51), (1, 51), (2, 51), (4, 35), (5, 21)] {
+        let mut watcher = Watcher(Rc::new(State::new(Setup { seed, servers, ..Setup::default() }, true)));
+        elections.push(watcher.until(|view| leader(view).is_some()));
+    }
+
+    let [.., longest] = spread("first elections of large clusters", elections);
+    assert!(longest <= 10_000);
+}
+
+#[test]
 fn a_client_without_a_leader_does_not_delay_the_election() {
     let mut waits = Vec::new();
     for seed in 0..10 {
