@@ -18,7 +18,7 @@ use crate::state::{Place, Shelf, State, Wanted};
 /// error. Without an address, a first visit begins in the lab, and the course continues at its last beat.
 pub(crate) fn first_state() -> State {
     let by_link = location::text_at_start().len() > 1;
-    let address = if by_link { Address::default() } else { Address::FIRST_VISIT };
+    let address = if by_link && !names_only_a_place() { Address::default() } else { Address::FIRST_VISIT };
     let mut state = State::new(address.setup(), !prefers_reduced_motion());
     state.history = History::starting_at(StopId(random::id()));
     if by_link {
@@ -57,11 +57,14 @@ fn picture_number(attribute: &str) -> Option<u64> {
     IN_BROWSER.then(document)?.document_element()?.get_attribute(attribute)?.parse().ok()
 }
 
+/// Whether the address is a link in the header of "Build". Like the buttons in this page's header, these links name no run.
+fn names_only_a_place() -> bool {
+    [&format!("#{LAB}"), MAP, YOURS].contains(&location::text().as_str())
+}
+
 /// Opens the stop that this tab had before a reload, or else the link in the address bar.
 fn open_address(state: &mut State) {
-    // The header of "Build" has these links. Like the buttons in this page's header, they keep the run.
-    let places = [&format!("#{LAB}"), MAP, YOURS];
-    if location::entry().is_none() && places.contains(&location::text().as_str()) {
+    if location::entry().is_none() && names_only_a_place() {
         state.resume_last_run();
     }
 

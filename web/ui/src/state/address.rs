@@ -140,7 +140,7 @@ impl fmt::Display for AddressError {
 }
 
 impl Address {
-    /// The run of a visit without an address. Links without a seed keep the default seed.
+    /// The run of a visit whose address names no run. Links to a run without a seed keep the default seed.
     ///
     /// With this seed, one server times out long before the others in each of the first three elections. The four buttons
     /// therefore don't run into a split vote, which `lab/actions/tests/orders.rs` checks.

@@ -64,7 +64,7 @@ pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Optio
     let stage = Stage { reader, reach };
     let is_open = |choice: Choice<'_>| stage.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
     if let Some(Choice::Running(election)) = stage.best(RecordId(0), &is_open) {
-        return election.line(&reader.terms, reach)?.meter;
+        return election.line(&reader.terms, reach)?.meter.map(Meter::with_candidate);
     }
 
     // In constant traffic, the label would otherwise change between each two writes.

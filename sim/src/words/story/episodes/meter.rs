@@ -85,7 +85,8 @@ impl Meter {
 
     /// Names the candidate in the label, because the sentence names several servers or none.
     pub(super) fn with_candidate(self) -> Self {
-        Self { label: format!("{} for {}", self.label, self.by), ..self }
+        let votes = if self.counts == Counts::PreVotes { "pre-votes" } else { "votes" };
+        Self { label: format!("{votes} for {}", self.by), ..self }
     }
 
     /// Whether each group has the voters that it needs.

@@ -60,7 +60,8 @@ impl Reducible for State {
         // The ring shows a win or a commit at once, and the panels must not contradict it. A new sentence never waits.
         // Under load, every other update of the marks and the meter does.
         let has_new_sentence = state.headlines_differ(&self, |new, old| new.line.text != old.line.text);
-        let has_new_count = state.headlines_differ(&self, |new, old| new.meter != old.meter || new.line.meter != old.line.meter);
+        let has_new_count =
+            state.headlines_differ(&self, |new, old| new.meter != old.meter || new.line.meter != old.line.meter);
         let is_due = !is_frame || !state.playback.playing || state.panels_age >= PANEL_INTERVAL || has_new_sentence;
         if is_due || !state.panels_hurried && (has_new_count || state.passes_a_mark_since(&self)) {
             state.panels_hurried = !is_due;
