@@ -55,7 +55,7 @@ fn one_rule_words_crashes_pauses_cuts_and_their_repairs() {
             vec![vec![crash(3), crash(4), crash(5)], vec![restart(3), restart(4), restart(5)]],
             "S3, S4 and S5 restart, so the majority is back. S1 reaches a majority, so writes can commit.",
         ),
-        (vec![vec![pause(1)]], "The leader S1 is paused. Writes resume after the majority’s next election."),
+        (vec![vec![pause(1)]], "The leader S1 is paused. Writes stop until the majority’s next election."),
         (vec![vec![split(&[1, 2])]], "The network splits. S1 reaches no majority, and can’t commit."),
         (
             vec![vec![crash(1)], vec![split(&[2, 3])]],
@@ -105,6 +105,16 @@ fn a_write_to_a_cluster_that_is_down_says_so() {
 
     assert_eq!(watched.headline().detail(), "All servers are down, so no write can commit.");
     assert_eq!(watched.count(), ("largest group".into(), vec![]));
+}
+
+#[test]
+fn the_next_leader_ends_the_stop_of_writes() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(crash(1), 1);
+
+    watched.act(Command::TimeOut { server: NodeId(3) }, 100);
+
+    assert_eq!(watched.headline().text, "S3 has a majority, and leads term 2. Writes can commit again.");
 }
 
 #[test]

@@ -34,7 +34,7 @@ const FRAME_MS: u64 = 50;
 const ACTIONS: usize = 8;
 
 /// Parts of the sentences that all visits together must show.
-const KINDS: [&str; 34] = [
+const KINDS: [&str; 35] = [
     "asks for votes",
     "and leads term",
     "split the vote",
@@ -56,13 +56,14 @@ const KINDS: [&str; 34] = [
     "to a quorum",
     "no longer trusts",
     "so writes can commit",
-    "Writes resume",
+    "Writes stop until",
     "and can’t commit.",
     "so no write can commit",
     "and no majority is left",
     "and no quorum is left",
     "so the majority is back",
     "All servers are down",
+    "Writes can commit again",
     "steps down as leader",
     " restart.",
     " old and ",
@@ -236,7 +237,10 @@ fn check_meter_of_lab(line: &Line, meter: &Meter, view: &View) {
         Vec::from_iter(meter.groups.iter().map(|group| format!("{} of {}", group.counted.len(), group.voters)));
     let (says, context) = (|words: &str| line.text.contains(words), format!("“{}” with {meter:?}", line.text));
     assert!(!says(" voters, ") || counts.iter().all(|count| says(count)), "{context}");
-    assert!(!["reaches a ", "which is a ", "Writes resume"].into_iter().any(says) || meter.is_enough(), "{context}");
+    assert!(
+        !["reaches a ", "which is a ", "Writes stop until"].into_iter().any(says) || meter.is_enough(),
+        "{context}"
+    );
     assert!(!["reaches no ", "which is no "].into_iter().any(says) || !meter.is_enough(), "{context}");
 }
 

@@ -16,6 +16,7 @@ use alloc::vec::Vec;
 use raftarium_core::{Instant, Role};
 
 use super::campaign::Campaign;
+use super::election::Victory;
 use super::ended::End;
 use super::events::{Effect, Happening};
 use super::reach::Reach;
@@ -292,19 +293,27 @@ impl<'a> Stage<'a> {
         if is_searching && verdict != Verdict::Nowhere { line } else { line.with_further(&standing.sentence(verdict)) }
     }
 
+    /// Brings the second sentence about a new leader up to date.
+    fn after_victory(&self, line: Line, victory: &Victory) -> Line {
+        // An old leader within reach learns of its successor before anybody could read that it doesn't know.
+        let winner = victory.campaign.candidate;
+        let is_unaware = |old| self.reach.leader(old).is_some() && !self.reach.reaches(winner, old);
+        let is_outdated = victory.old_leader.is_some_and(|old| !is_unaware(old));
+        if !is_outdated && !line.detail().is_empty() {
+            return line;
+        }
+
+        let commits = Standing::of(self.reach).is_some_and(|standing| standing.verdict() == Verdict::Commits);
+        line.with_detail(commits.then(|| "Writes can commit again.".into()))
+    }
+
     fn line(&self, choice: Choice<'_>) -> Option<Line> {
         match choice {
             Choice::Running(running) => {
                 Some(self.with_standing(running.line(&self.reader.terms, self.reach)?, running))
             }
             Choice::Ended(End::Happened(happening), line) => Some(self.with_consequence(line.clone(), happening)),
-            // An old leader within reach learns of its successor before anybody could read the second sentence.
-            Choice::Ended(End::Won(victory), line) => {
-                let winner = victory.campaign.candidate;
-                let is_unaware = |old| self.reach.leader(old).is_some() && !self.reach.reaches(winner, old);
-                let is_outdated = victory.old_leader.is_some_and(|old| !is_unaware(old));
-                Some(if is_outdated { line.clone().with_detail(None) } else { line.clone() })
-            }
+            Choice::Ended(End::Won(victory), line) => Some(self.after_victory(line.clone(), victory)),
             Choice::Ended(_, line) => Some(line.clone()),
         }
     }

@@ -88,7 +88,7 @@ impl<'a> Standing<'a> {
 
         match verdict {
             Verdict::Commits if self.leads => format!("{subject} a {goal}, so writes can commit."),
-            Verdict::Commits => format!("Writes resume after the {goal}’s next election."),
+            Verdict::Commits => format!("Writes stop until the {goal}’s next election."),
             Verdict::NotHere => format!("{subject} no {goal}, and can’t commit."),
             Verdict::Nowhere if !self.reach.view.servers.iter().any(works) => {
                 "All servers are down, so no write can commit.".into()

@@ -28,7 +28,10 @@ pub(super) enum Claim {
 impl Claim {
     /// Reads the claim as the visitor does, from the words.
     pub(super) fn of(text: &str) -> Option<Self> {
-        if ["writes can commit", "Writes resume", " is back."].iter().any(|words| text.contains(words)) {
+        if ["writes can commit", "Writes can commit", "Writes stop until", " is back."]
+            .iter()
+            .any(|words| text.contains(words))
+        {
             return Some(Self::Commits);
         }
         if text.contains("no write can commit") || text.contains(" is left.") {
