@@ -14,7 +14,7 @@ export const STYLE = `
 :host{all:initial;display:flex;flex-direction:column;overflow:auto;box-sizing:border-box;container-type:inline-size;padding:1em;border-radius:12px;background:var(--back);color:var(--ink);font-family:system-ui,sans-serif;line-height:1.4}
 :host{--back:light-dark(#f7f7f5,#101418);--panel:light-dark(#fff,#181d23);--disc:light-dark(#fff,#20262d);--ink:light-dark(#1b1f24,#e8ecf0);--on-deep:light-dark(#fff,#0c1420);--dim:light-dark(#5d656e,#9aa4ae);--line:light-dark(#dfe2e6,#2a323b);--grey:light-dark(#838b94,#77828d);--blue:light-dark(#0b57d0,#7fb0ff);--bad:light-dark(#b8320a,#ff8a5c)}
 :host([hidden]),[hidden]{display:none!important}
-.t{--by-day:color-mix(in oklab,var(--term) 30%,#fff);--by-night:color-mix(in oklab,var(--term) 34%,#181d23);--tint:light-dark(var(--by-day),var(--by-night))}
+.t{--day:color-mix(in oklab,var(--term) 30%,#fff);--night:color-mix(in oklab,var(--term) 34%,#181d23);--tint:light-dark(var(--day),var(--night))}
 .t0{--term:var(--grey);--edge:var(--grey);--deep:light-dark(#4a525b,#b4bdc6)}
 .t1{--term:#56b4e9;--edge:light-dark(#4992bd,#56b4e9);--deep:light-dark(#0f6499,#74c4f2)}
 .t2{--term:#e69f00;--edge:light-dark(#b68121,#e8a900);--deep:light-dark(#8f5a00,#f2b330)}
@@ -57,11 +57,11 @@ circle,.divide{fill:none}
 :is(:hover,:focus-visible)>:is(.wire,.disc){stroke:var(--blue);stroke-width:4;stroke-opacity:1}
 .leader:is(:hover,:focus-visible) .disc{stroke-width:14}
 .cut .wire{stroke:var(--bad);stroke-dasharray:3 7}
-.feat{pointer-events:none}
+.feat,.packet{pointer-events:none}
 .feat path{stroke:var(--ink);stroke-width:20;stroke-linecap:round}
 .feat text{fill:var(--back);font-size:13px}
 .over{display:none}
-.packet{pointer-events:none;fill:var(--edge);stroke:var(--back);stroke-width:1.5}
+.packet{fill:var(--edge);stroke:var(--back);stroke-width:1.5}
 .hollow{fill:var(--back);stroke:var(--edge);stroke-width:2.2}
 .lost{fill:none;stroke:var(--bad);stroke-width:3}
 .logs{display:var(--logs,grid);max-height:100%;overflow:auto;gap:3px;font-size:.85em;line-height:1.1}
@@ -77,7 +77,6 @@ u{display:block;height:6px;margin:0 12%}
 u[title]{border-right:2px solid var(--ink);background:repeating-linear-gradient(90deg,var(--back) 0 2px,#0000 0 calc(100%/var(--needed))),linear-gradient(90deg,var(--ink) calc(100%*var(--has)/var(--needed)),var(--line) 0)}
 i{font-size:1.1em;font-style:normal;font-weight:700}
 .committed{border-style:solid;background:var(--tint)}
-.hatched{--strong:color-mix(in oklab,var(--term) 62%,#fff);--stripe:light-dark(var(--strong),#101418);background-image:repeating-linear-gradient(45deg,var(--stripe) 0 4px,transparent 4px 10px)}
 .unsaved{border-style:dotted}
 .doomed{background:linear-gradient(to top left,#0000 calc(50% - 1.2px),var(--dim),#0000 calc(50% + 1.2px))}
 .safe:before,.unknown:before{content:"?";position:absolute;top:1px;right:1px;width:9px;height:10px;font:700 11px/1 system-ui}
