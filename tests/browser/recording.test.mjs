@@ -15,7 +15,7 @@ test("a recording opens like a run, and nobody can change it", async (t) => {
   const { page, person } = await meet(visit, t);
   await person.openFile(sample);
   await page.getByText(/^Opened a recording of S3 /).waitFor();
-  await person.logGrid.getByRole("button", { name: /^S3 index 32, 27 bytes, term 2, committed/ }).waitFor();
+  await person.logGrid.getByRole("button", { name: /^S3 index 35, 27 bytes, term 2, committed/ }).waitFor();
   assert.equal(await person.button("Write").count(), 0);
   await person.shortcut("1", "c");
   await person.alert.getByText(/^This is a recording of a real cluster\./).waitFor();

@@ -318,7 +318,7 @@ fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
 }
 
 fn the_stage_is_true_and_can_be_read(part: Part) {
-    let seeds = part.seeds(0..200, 10);
+    let seeds = part.seeds(0..600, 10);
     let mut seen = BTreeSet::new();
 
     for seed in seeds.clone() {
@@ -335,7 +335,7 @@ fn the_stage_is_true_and_can_be_read(part: Part) {
     }
 
     // A few visits can't contain each kind.
-    if seeds.count() > 100 {
+    if seeds.count() > 400 {
         assert_eq!(seen, BTreeSet::from(KINDS));
     }
 }

@@ -35,7 +35,7 @@ const LARGEST_OF_MANY: f64 = 26.0;
 /// The height of a line and the sizes of a client's box, relative to the size of the type.
 pub(crate) const LINE_HEIGHT: f64 = 1.3;
 const CLIENT: Size = Size { width: 8.0, height: 3.1 };
-const SMALL_CLIENT: Size = Size { width: 4.6, height: 2.4 };
+const SMALL_CLIENT: Size = Size { width: 4.2, height: 2.2 };
 
 /// The costs of a layout: for each pixel that the radius loses, for a first client without words, and for a client that
 /// covers something or has no free way into the ring.
