@@ -14,8 +14,10 @@ test("four buttons lead through a commit, a split and a lost write", async (t) =
 
   await person.button("Write").click();
   assert.equal(await person.headline(), "S1 copies x=1 to a majority before it answers the client.");
+  const meter = async () => (await person.stage.getByRole("img").getAttribute("aria-label")) ?? "";
+  assert.match(await meter(), /^copies: 0 of 5\. The majority of 3 is not reached\.$/);
   await person.playUntil("x=1 is committed", async () => (await person.headline()) === "x=1 is committed, and the client knows it.");
-  assert.match(await person.stage.getByRole("img").getAttribute("aria-label"), /^copies: [345] of 5 \(S1, S\d, S\d.* is reached\.$/);
+  await person.playUntil("the meter shows whom S1 reaches", async () => /^S1 reaches: 5 of 5 .* is reached\.$/.test(await meter()));
   await eventually("a screen reader gets the finished sentence", () => hasHeard(/x=1 is committed/));
 
   await person.button("Split").click();
