@@ -21,7 +21,7 @@ const LAYERS: [(&str, &[&str]); 2] = [
             "practice",
         ],
     ),
-    ("web/ui/src", &["browser widgets", "facts", "picture", "state", "common", "learn lab yours", "app"]),
+    ("web/ui/src", &["browser widgets", "facts", "picture", "state", "common", "learn lab yours", "app", "opening"]),
 ];
 
 fn files(folder: &Path) -> Vec<PathBuf> {
