@@ -86,7 +86,10 @@ fn a_client_cannot_know_the_outcome_after_the_leader_has_crashed() {
         .assert_headline("The leader S1 crashes. The client can’t know what becomes of x=1.", "The last leader was S1");
 
     watched.wait(1_000);
-    watched.assert_headline("x=1 is committed, but the client doesn’t know it.", "will never answer");
+    watched.assert_headline(
+        "x=1 is committed, but the client doesn’t know it. It was committed together with the new leader’s entry 3.",
+        "will never answer",
+    );
     let meter = watched.headline().meter.expect("the new leader has counted");
     assert_eq!(meter.label, "copies of entry 3", "an entry of an earlier term is not counted itself");
 

@@ -113,6 +113,11 @@ impl Happening {
         self.process() == Some(Process::Crashes) && self.servers.contains(&server)
     }
 
+    /// Returns the leader, if it crashes in this happening.
+    pub(super) fn crashed_leader(&self) -> Option<NodeId> {
+        self.leader.filter(|leader| self.crashes(*leader))
+    }
+
     fn process(&self) -> Option<Process> {
         process(&self.record.what).map(|(_, process)| process)
     }

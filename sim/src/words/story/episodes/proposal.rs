@@ -170,6 +170,14 @@ impl Proposal {
     pub(super) fn explain(&self, name: &str, words: &mut Words) {
         words.meter = self.meter().cloned();
         words.entry = Some(self.entry);
+
+        // The meter of an inherited entry counts a later entry, which the sentence doesn't name.
+        if let Some(counted) = self.meter().and_then(|meter| meter.entry).filter(|counted| *counted != self.entry) {
+            let commits = if self.commit.is_some() { "was committed" } else { "commits" };
+            let together = format!("It {commits} together with the new leader’s entry {}.", counted.index);
+            words.detail.get_or_insert(together);
+        }
+
         words.add_reason(format!("{name} is entry {} of term {}.", self.entry.index, self.entry.term));
 
         if let Some(commit) = &self.commit {

@@ -11,7 +11,7 @@ use super::members::MemberChange;
 use super::proposal::Proposal;
 use super::requests::Requests;
 use super::servers::Servers;
-use super::terms::Terms;
+use super::terms::{LeaderCrash, Terms};
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::timeline::Timeline;
 
@@ -63,6 +63,9 @@ impl Reader {
     fn read(&mut self, record: &Record, timeline: &Timeline) {
         // These two need the servers as they were before the record.
         if let Some(happening) = Happening::of(record, &self.servers) {
+            if let Some(leader) = happening.crashed_leader() {
+                self.terms.crash = Some(LeaderCrash { leader, at: record.at });
+            }
             let is_action = happening.is_action();
             let first = self.ended.push(record.id, record, End::Happened(happening));
             if is_action {

@@ -130,9 +130,7 @@ impl Pending {
 
         match (leader, proposal.meter()) {
             (Some(leader), _) => running(copying(name, leader, reach)),
-            (None, Some(meter)) => {
-                running(format!("{} has inherited {name}, and copies it with an entry of its own term.", meter.by))
-            }
+            (None, Some(meter)) => running(format!("{} has inherited {name}, and copies it.", meter.by)),
             (None, None) => {
                 let text = if reach.server(proposal.leader).is_some_and(|leader| leader.role.is_some()) {
                     format!("{} has stepped down, and {name} isn’t committed.", proposal.leader)

@@ -3,6 +3,7 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::time::Duration;
 
 use raftarium_core::{ElectionReason, NodeId, Role};
 
@@ -23,6 +24,9 @@ use crate::world::view::ServerView;
 
 /// After this many lost elections in a row, the next elections share one sentence.
 pub(super) const LOSSES_TOLD: u32 = 2;
+
+/// The commands of one action are a microsecond apart, so even an action for each server is over within this time.
+const AT_ONCE: Duration = Duration::from_millis(1);
 
 #[derive(Clone, Copy)]
 pub(super) enum Running<'a> {
@@ -144,7 +148,9 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
                 because(refusal.server, &refusal.reason)
             )
         }
-        _ if best.role == Role::PreCandidate => format!("{candidate} asks whether it could win term {term}."),
+        _ if best.role == Role::PreCandidate => {
+            format!("{}{candidate} asks whether it could win term {term}.", untold_crash(best, terms))
+        }
         _ => {
             // The meter names the strongest rival. The words stay when further rivals join, or each would need time for reading.
             let (first, rivals) = contenders.split_first()?;
@@ -153,11 +159,22 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
                 ElectionReason::Timeout => Some("Its timer ran out.".into()),
                 ElectionReason::Requested | ElectionReason::Transfer => None,
             };
-            let text = format!("{} asks for votes in term {term}.", first.candidate);
+            let text = format!("{}{} asks for votes in term {term}.", untold_crash(first, terms), first.candidate);
             return Some(Words::new(Topic::Running, text).with_detail(detail));
         }
     };
     Some(Words::new(Topic::Running, text))
+}
+
+/// Returns the beginning of the sentence about a campaign that starts together with the crash of the leader. That crash has had
+/// no time for a sentence of its own.
+fn untold_crash(campaign: &Campaign, terms: &Terms) -> String {
+    match terms.crash {
+        Some(crash) if crash.at <= campaign.at && campaign.at.since(crash.at) < AT_ONCE => {
+            format!("The leader {} crashes, and ", crash.leader)
+        }
+        _ => String::new(),
+    }
 }
 
 /// Whether none of these candidates can still win.

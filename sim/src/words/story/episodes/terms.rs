@@ -5,7 +5,7 @@
 
 use alloc::vec::Vec;
 
-use raftarium_core::{Event, NodeId, Role, Term};
+use raftarium_core::{Event, Instant, NodeId, Role, Term};
 
 use super::campaign::Campaign;
 use super::election::{Defeat, Ending, Failure, Victory};
@@ -24,6 +24,14 @@ pub(super) struct Terms {
     won: Vec<Term>,
     /// The number of lost elections and pre-votes since the last victory or action.
     pub(super) losses: u32,
+    /// The latest crash of a leader.
+    pub(super) crash: Option<LeaderCrash>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LeaderCrash {
+    pub(super) leader: NodeId,
+    pub(super) at: Instant,
 }
 
 impl Terms {
