@@ -20,7 +20,7 @@ test("the menu opens with the right button, the menu key and the key A, and retu
   const focused = () => page.evaluate(() => document.activeElement.textContent);
   await person.server("S2").click({ button: "right" });
   await person.menu.waitFor();
-  assert.deepEqual((await person.menuItems()).slice(0, 5).map(({ name }) => name), ["Crash", "Start an election", "Write to it", "Pause", "Isolate"]);
+  assert.deepEqual((await person.menuItems()).slice(0, 5).map(({ name }) => name), ["Crash", "Write to it", "Pause it", "Isolate", "Start an election"]);
   await keyboard.press("Escape");
   await person.menu.waitFor({ state: "detached" });
   for (const key of ["ContextMenu", "Shift+F10", "a"]) {

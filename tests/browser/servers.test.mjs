@@ -135,7 +135,7 @@ test("a shortcut acts on the latest selection, even on a busy page", async (t) =
 
 test("the name and the facts of a server show pauses, faults, mistakes and its membership", async (t) => {
   const { person } = await meet(visit, t);
-  await person.choose(person.server("S2"), "Pause");
+  await person.choose(person.server("S2"), "Pause it");
   assert.match((await person.see("S2")).more, /, paused/);
   await person.select("S2");
   await person.inspector.getByText("follower, paused").waitFor();

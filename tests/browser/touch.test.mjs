@@ -100,7 +100,7 @@ test("menus of servers, links, clients and entries work by touch", async (t) => 
   await person.look(person.server("S2"));
   await finger.stay(await centre(person.server("S2")));
   assert.equal((await person.see("S2")).selected, false, "lifting the finger is not a tap");
-  await finger.press(person.menu.getByRole("menuitem", { name: "Pause", exact: true }));
+  await finger.press(person.menu.getByRole("menuitem", { name: "Pause it", exact: true }));
   await person.menu.waitFor({ state: "detached" });
   await finger.press(person.server("S2"));
   await person.inspector.getByRole("button", { name: "Resume" }).waitFor();

@@ -1,16 +1,21 @@
 //! The notable events of a trace, and the marks that people can jump to.
 
+use std::mem::discriminant;
 use std::rc::Rc;
+use std::time::Duration;
 
 use raftarium_sim::core::{Event, Instant, LogIndex, NodeId, Role, Term};
 use raftarium_sim::outlook::writes;
-use raftarium_sim::story::{command_label, is_new_server, is_restart};
+use raftarium_sim::story::{command_label, is_new_server, is_restart, list};
 use raftarium_sim::why::Asks;
-use raftarium_sim::{Command, PacketAct, Record, RecordId, Setup, TraceEvent};
+use raftarium_sim::{Command, Order, PacketAct, Record, RecordId, Setup, TraceEvent};
 
 use crate::facts::chronicle::{Chronicle, Leader, Note, Tone};
 use crate::facts::lives::Lives;
 use crate::facts::sorts::Sort;
+
+/// The commands of one action are a microsecond apart, so even an action for each server is over within this time.
+const ONE_ACTION: Duration = Duration::from_micros(100);
 
 /// A summary of a trace. It grows with the trace.
 #[derive(Clone, Debug, PartialEq, Default)]
@@ -138,11 +143,11 @@ impl Digest {
     /// Describes a fault, or its end, in a few words.
     fn words(&self, record: &Record, all: &[Record]) -> Option<String> {
         Some(match &record.what {
-            TraceEvent::Crashed { server, .. } => format!("{server} crashes"),
+            TraceEvent::Crashed { .. } => together(record, all, ["crashes", "crash"]),
             TraceEvent::Started { server, .. } if is_new_server(record, all) => {
                 format!("{server} starts with an empty disk")
             }
-            TraceEvent::Started { server, .. } => format!("{server} restarts"),
+            TraceEvent::Started { .. } => together(record, all, ["restarts", "restart"]),
             TraceEvent::StartRefused { server, .. } | TraceEvent::StartImpossible { server, .. } => {
                 format!("{server} does not start")
             }
@@ -233,6 +238,24 @@ impl Digest {
     }
 }
 
+/// Names all servers that crash or restart in the same action as the server of `record`, up to that server. Their notes
+/// have the same place on the time bar, which therefore shows only the last note.
+fn together(record: &Record, all: &[Record], [one, several]: [&str; 2]) -> String {
+    let until_record = &all[..all.partition_point(|other| other.id <= record.id)];
+    let in_action = until_record.iter().rev().take_while(|other| record.at.since(other.at) < ONE_ACTION);
+
+    let mut servers = Vec::new();
+    for other in in_action.filter(|other| discriminant(&other.what) == discriminant(&record.what)) {
+        if let TraceEvent::Crashed { server, .. } | TraceEvent::Started { server, .. } = other.what
+            && (is_restart(other) || matches!(other.what, TraceEvent::Crashed { .. }))
+        {
+            servers.push(server);
+        }
+    }
+    servers.order_by_key(|server| *server);
+    format!("{} {}", list(&servers), if servers.len() == 1 { one } else { several })
+}
+
 /// Returns the question that a record makes possible for the rest of the run.
 const fn first(record: &Record) -> Option<(NodeId, Asks)> {
     let TraceEvent::Node { server, event } = &record.what else { return None };
@@ -284,6 +307,22 @@ mod tests {
     }
 
     #[test]
+    fn the_last_note_of_an_action_names_all_its_servers() {
+        let mut timeline = fixture::settled(5);
+        for command in [|server| Command::Crash { server }, |server| Command::Restart { server }] {
+            for server in [2, 3, 5].map(NodeId) {
+                timeline.dispatch(command(server)).expect("the server exists");
+            }
+            timeline.advance(Duration::from_millis(1));
+        }
+        let mut digest = Digest::default();
+        digest.read(timeline.all_records());
+
+        let notes = Vec::from_iter(digest.chronicle.notes().iter().map(|note| &*note.words));
+        assert_eq!([notes[0], notes[2], notes[5]], ["S2 crashes", "S2, S3 and S5 crash", "S2, S3 and S5 restart"]);
+    }
+
+    #[test]
     fn each_index_has_one_commit_mark() {
         let timeline = fixture::settled(5);
         let mut digest = Digest::default();
@@ -328,7 +367,7 @@ mod tests {
         let (mut timeline, server) = (fixture::settled(3), NodeId(2));
         for command in [Command::Crash { server }, Command::Restart { server }, Command::AddServer] {
             timeline.dispatch(command).expect("there are three servers");
-            timeline.advance(std::time::Duration::from_millis(10));
+            timeline.advance(Duration::from_millis(10));
         }
         let mut digest = Digest::default();
         digest.read(timeline.all_records());
@@ -343,7 +382,7 @@ mod tests {
         let other = NodeId(leads.0 % 3 + 1);
         timeline.dispatch(Command::TimeOut { server: other }).expect("the server is a follower");
         let before = timeline.world().record_count();
-        timeline.advance(std::time::Duration::from_millis(200));
+        timeline.advance(Duration::from_millis(200));
         let mut digest = Digest::default();
         digest.read(timeline.all_records());
         assert!(digest.marks.iter().any(|mark| matches!(mark.kind, MarkKind::SteppedDown(_))));

@@ -23,7 +23,10 @@ impl Headline {
     /// Follows the story to the moment of `view`.
     pub(super) fn update(&mut self, story: &Story, view: &View) {
         let line = story.headline(view);
-        self.meter = story.meter(view, &line).map(Rc::new);
+        let meter = story.meter(view, &line);
+        if meter.as_ref() != self.meter.as_deref() {
+            self.meter = meter.map(Rc::new);
+        }
         if line != *self.line {
             self.words_shown += words(new_part(&line, &self.line));
             self.line = Rc::new(line);

@@ -9,6 +9,8 @@ use crate::lab::actions::verbs::{Group, Item, Verb, grouped, items};
 use crate::state::{Dispatch, Menu, PanelAction, State, Subject, on};
 
 /// Returns the buttons for `subject`. Labels call it `name`. A recording has only questions.
+///
+/// An impossible action keeps its place, so that a click never brings another button under the pointer.
 pub(crate) fn buttons(dispatch: &Dispatch, state: &State, subject: Subject, name: &str) -> Html {
     let groups = with_scene(state, |scene| grouped(scene, subject));
     let checked = |(_, verbs): &(Group, Vec<&'static Verb>)| with_scene(state, |scene| items(scene, subject, verbs));

@@ -109,8 +109,10 @@ pub(crate) fn why_button(why: &Why, id: Option<&'static str>, tabindex: Option<&
 
 /// Chooses the largest type with which everything fits into the frame.
 fn fit_type(frame: &Element) {
-    for percent in TYPE_SIZES {
-        let _ = frame.set_attribute("style", &format!("--type-percent:{percent}"));
+    // On a phone, the second sentence gets the whole width if the meter fits below it, and otherwise stands beside the meter.
+    let beside_meter = TYPE_SIZES.map(|percent| format!("--type-percent:{percent}"));
+    for style in ["--second-width:100%".to_owned()].iter().chain(&beside_meter) {
+        let _ = frame.set_attribute("style", style);
         if frame.scroll_height() <= frame.client_height() {
             break;
         }

@@ -78,11 +78,12 @@ pub(super) fn state_facts(state: &State, id: NodeId) -> Html {
 fn head(server: &ServerView, view: &View) -> Html {
     let cut_off = if names::is_cut_off(view, server.id) { ", cut off" } else { "" };
     let paused = if server.paused { ", paused" } else { "" };
+    let old = if view.is_old_leader(server) { "old " } else { "" };
     let class = classes!("tag", term::class(server.term));
     html! {
         <div class="head">
             <h2 translate="no">{ server.id.to_string() }</h2>
-            <span {class}>{ format!("{}{cut_off}{paused}", names::role(server)) }</span>
+            <span {class}>{ format!("{old}{}{cut_off}{paused}", names::role(server)) }</span>
         </div>
     }
 }

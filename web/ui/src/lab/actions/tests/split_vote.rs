@@ -88,6 +88,17 @@ fn a_first_visit_gets_a_tie_of_two_and_then_a_leader() {
 }
 
 #[test]
+fn the_sentence_tells_the_crash_that_begins_the_split_vote() {
+    let state = press(page(setup(5), 300));
+
+    assert!(
+        state.run.headline.line.lead().starts_with("The leader S1 crashes, and S"),
+        "{:?}",
+        state.run.headline.line
+    );
+}
+
+#[test]
 fn the_vote_splits_without_a_leader_and_during_an_election() {
     for millis in [0, 100, 160, 175, 185] {
         votes_after_press(page(setup(5), millis), &format!("{millis} ms"));

@@ -49,7 +49,13 @@ impl Subject {
 /// Returns the verbs that fit the current state of `subject`, in groups. Possible ones come first. The inspector shows the
 /// first group as buttons.
 pub(crate) fn menu(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<Item>)> {
-    grouped(scene, subject).into_iter().map(|(group, verbs)| (group, items(scene, subject, &verbs))).collect()
+    let mut menu = Vec::new();
+    for (group, verbs) in grouped(scene, subject) {
+        let mut items = items(scene, subject, &verbs);
+        items.order_by_key(|item| item.refusal.is_some());
+        menu.push((group, items));
+    }
+    menu
 }
 
 /// Returns the verbs that fit `subject`, in their groups.
@@ -69,14 +75,13 @@ pub(crate) fn grouped(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<&'
     groups
 }
 
-/// Returns the items for `verbs`, the possible ones first. Each is checked against the world, which takes time.
+/// Returns the items for `verbs`, in the same order. Each is checked against the world, which takes time.
 pub(crate) fn items(scene: &Scene<'_>, subject: Subject, verbs: &[&'static Verb]) -> Vec<Item> {
     let mut items = Vec::new();
     for &verb in verbs {
         let name = subject.fill(verb.name, "") + verb.ellipsis();
         items.push(Item { verb, subject, name, refusal: scene.refusal(verb, subject) });
     }
-    items.order_by_key(|item| item.refusal.is_some());
     items
 }
 
@@ -216,6 +221,20 @@ mod tests {
             timeline.dispatch(command).expect("the command is possible");
             assert_eq!((has(&timeline, subject, before), has(&timeline, subject, after)), (false, true));
         }
+    }
+
+    #[test]
+    fn an_old_leader_gets_its_own_question() {
+        let mut timeline = fixture::settled(3);
+        let old = names::leader(&timeline.view()).expect("a leader after a second").id;
+        let first_question = |timeline: &Timeline| {
+            with_scene(timeline, |scene, _| by_key(scene, Subject::Server(old), "w").map(|(verb, _)| verb.name))
+        };
+        assert_eq!(first_question(&timeline), Some("Why is it the leader?"));
+
+        timeline.dispatch(Command::Pause { server: old }).expect("it runs");
+        timeline.advance(std::time::Duration::from_secs(2));
+        assert_eq!(first_question(&timeline), Some("Why does it think that it still leads?"));
     }
 
     #[test]

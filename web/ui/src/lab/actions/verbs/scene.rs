@@ -71,10 +71,11 @@ impl Scene<'_> {
 
     /// Whether the verb belongs in a menu now.
     pub(crate) fn fits(&self, verb: &Verb, subject: Subject) -> bool {
-        match verb.does {
+        let is_askable = match verb.does {
             Does::Why(asks) => questions::fits(self.view, asks, subject),
-            _ => (verb.fits)(self, subject),
-        }
+            _ => true,
+        };
+        is_askable && (verb.fits)(self, subject)
     }
 
     /// Whether the event behind a question has happened. If not, menus omit the question. The palette still finds it,
@@ -102,6 +103,10 @@ impl Scene<'_> {
             Action::Notice(NoticeAction::Complain(_, why)) => Some(why),
             _ => None,
         }
+    }
+
+    pub(crate) fn is_old_leader(&self, subject: Subject) -> bool {
+        self.server(subject).is_some_and(|server| self.view.is_old_leader(server))
     }
 
     pub(crate) fn server(&self, subject: Subject) -> Option<&ServerView> {
