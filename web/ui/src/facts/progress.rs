@@ -47,10 +47,20 @@ impl Edition {
 pub(crate) const EXAM: u32 = 11;
 /// The number of lessons in the course. Each has an attack.
 pub(crate) const LESSONS: u32 = EXAM - 1;
+/// The number of exercises in the exam.
+pub(crate) const EXERCISES: u32 = 12;
+
+/// The name of the tour's route and of its folder. The saved progress knows the tour as a lesson of this name.
+pub(crate) const TOUR: &str = "tour";
+
+/// Returns the number with which the name of a lesson or an attack begins.
+pub(crate) fn number_of(name: &str) -> Option<u32> {
+    name.split('-').next()?.parse().ok()
+}
 
 /// Whether a file is an exercise of the exam.
 pub(crate) fn is_exercise(name: &str) -> bool {
-    name.split('-').next().and_then(|number| number.parse::<u32>().ok()).is_some_and(|number| number >= EXAM)
+    number_of(name).is_some_and(|number| number >= EXAM)
 }
 
 impl Progress {
@@ -177,7 +187,13 @@ impl Progress {
     /// Like [`fewest`](Self::fewest), for the attack with this number.
     pub(crate) fn moves_in(&self, number: u32) -> Option<usize> {
         let mut solved = self.done.iter().filter_map(|done| done.split_once('='));
-        solved.find(|(name, _)| name.split('-').next().and_then(|own| own.parse().ok()) == Some(number))?.1.parse().ok()
+        solved.find(|(name, _)| number_of(name) == Some(number))?.1.parse().ok()
+    }
+
+    /// Returns the numbers of the exercises without an answer.
+    pub(crate) fn open_exercises(&self) -> impl Iterator<Item = u32> {
+        let has_answer = |number: u32| self.answers.iter().any(|(name, _)| number_of(name) == Some(number));
+        (EXAM..EXAM + EXERCISES).filter(move |number| !has_answer(*number))
     }
 
     /// Returns the text of the first answer to this exercise. Earlier versions did not store it.

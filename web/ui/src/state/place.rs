@@ -5,6 +5,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 use yew::AttrValue;
 
+use crate::facts::path::Station;
 use crate::facts::results::Given;
 use crate::facts::tasks::Task;
 use crate::state::history::{StopId, Undone};
@@ -67,6 +68,8 @@ pub(crate) enum PlaceAction {
     /// Continues a lesson.
     Learn(Turn),
     Attack(AttackAction),
+    /// Opens a station of the course.
+    GoTo(Station),
     /// Opens a page in front of the run, or closes it.
     ShowPage(Option<Page>),
     CloseTask,
@@ -106,6 +109,15 @@ impl Place {
         match &**self.learning()? {
             Learning::Attack(attack) => Some(attack),
             Learning::Loading | Learning::Lesson(_) => None,
+        }
+    }
+
+    /// Returns the station of the course that the page shows.
+    pub(crate) fn station(&self) -> Option<Station> {
+        match &**self.learning()? {
+            Learning::Lesson(taught) => taught.station(),
+            Learning::Attack(attack) => attack.name.as_ref().map(|_| Station::Attack(attack.level.number)),
+            Learning::Loading => None,
         }
     }
 

@@ -5,11 +5,10 @@ use std::rc::Rc;
 use raftarium_sim::gallery::{Lesson, LessonKind};
 use yew::prelude::*;
 
-use super::EXERCISES;
 use crate::common::header::{Tab, places};
 use crate::common::questions::questions_button;
 use crate::common::share::share;
-use crate::facts::progress::{EXAM, LESSONS};
+use crate::facts::progress::{EXAM, EXERCISES, LESSONS};
 use crate::facts::tasks::Task;
 use crate::state::learn::lesson::{Learning, Taught};
 use crate::state::{Dispatch, use_dispatch};

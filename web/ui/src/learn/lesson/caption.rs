@@ -8,63 +8,42 @@ use yew::prelude::*;
 use super::reports::Reports;
 use super::wording::Wording;
 use crate::common::words::{coloured, untranslated_names, with_names};
+use crate::learn::player::{Caption, remark};
 use crate::state::learn::lesson::{Feedback, Taught, Turn, minutes};
 use crate::state::learn::tour::Tour;
-use crate::state::{About, Dispatch, Notice, PlaceAction, State, on};
+use crate::state::{Dispatch, PlaceAction, State, on};
 
-/// The texts at the top of the stage.
-pub(super) struct Caption {
-    pub(super) lead: Html,
-    /// Each remark has a line of its own.
-    pub(super) remarks: Vec<Html>,
-}
+pub(super) fn of_beat(dispatch: &Dispatch, state: &State, taught: &Taught, beat: &Beat) -> Caption {
+    let wording = Wording::of(state);
+    let mut remarks = Vec::new();
+    remarks.extend(taught.feedback.as_ref().and_then(|feedback| verdict(feedback, wording)));
+    let has_picked = taught.groups().is_some_and(|([_, voters], size)| voters.len() == size);
+    if let Some(tour) = taught.tour().filter(|_| has_picked && beat.question.is_some()) {
+        remarks.push(remark("wrong", tour.language().page("overlap").into()));
+    } else if let Some(question) = beat.question.as_ref().filter(|question| !question.is_slider()) {
+        remarks.push(remark("question", with_names(wording.text(&question.text))));
+    }
 
-impl Caption {
-    pub(super) fn of_beat(dispatch: &Dispatch, state: &State, taught: &Taught, beat: &Beat) -> Self {
-        let wording = Wording::of(state);
-        let mut remarks = Vec::new();
-        remarks.extend(taught.feedback.as_ref().and_then(|feedback| verdict(feedback, wording)));
-        let has_picked = taught.groups().is_some_and(|([_, voters], size)| voters.len() == size);
-        if let Some(tour) = taught.tour().filter(|_| has_picked && beat.question.is_some()) {
-            remarks.push(remark("wrong", tour.language().page("overlap").into()));
-        } else if let Some(question) = beat.question.as_ref().filter(|question| !question.is_slider()) {
-            remarks.push(remark("question", with_names(wording.text(&question.text))));
+    let title = match taught.tour() {
+        Some(tour) => {
+            remarks.extend(broken_rule(tour));
+            taught.begins().then(|| tour.language().page("title"))
         }
+        None => {
+            add_remarks_of_lesson(&mut remarks, dispatch, state, taught);
+            title_in_lesson(taught, beat)
+        }
+    };
 
-        let title = match taught.tour() {
-            Some(tour) => {
-                remarks.extend(broken_rule(tour));
-                taught.begins().then(|| tour.language().page("title"))
+    let lead = html! {
+        <span key={beat.says.clone()}>
+            if let Some(title) = title {
+                <small>{ title }{ " " }</small>
             }
-            None => {
-                add_remarks_of_lesson(&mut remarks, dispatch, state, taught);
-                title_in_lesson(taught, beat)
-            }
-        };
-
-        let lead = html! {
-            <span key={beat.says.clone()}>
-                if let Some(title) = title {
-                    <small>{ title }{ " " }</small>
-                }
-                { coloured(wording.text(&beat.says), &state.run.view) }
-            </span>
-        };
-        Self { lead, remarks }
-    }
-}
-
-pub(super) fn remark(class: &'static str, content: Html) -> Html {
-    html! { <span {class}>{ content }{ " " }</span> }
-}
-
-/// Returns the remark for a notice. Screen readers get a success with the events of the run.
-pub(super) fn notice(notice: &Notice) -> Html {
-    if notice.about == About::Success {
-        html! { <span class="done" aria-hidden="true">{ &notice.text }</span> }
-    } else {
-        html! { <span class="wrong" role="alert">{ &notice.text }</span> }
-    }
+            { coloured(wording.text(&beat.says), &state.run.view) }
+        </span>
+    };
+    Caption { lead, remarks }
 }
 
 /// Repeats the question, and says whether the answer was right. `None` if the question has no right answer.

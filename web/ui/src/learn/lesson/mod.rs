@@ -22,7 +22,6 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use self::caption::Caption;
 use self::wording::Wording;
 use crate::browser::element;
 use crate::browser::focus::recover;
@@ -30,13 +29,11 @@ use crate::common::cluster::meter;
 use crate::common::pictures::{RingAndLogs, use_ring_and_logs};
 use crate::facts::progress::EXAM;
 use crate::facts::tasks::Task;
-use crate::picture::stage::{CAPTION, Headline};
+use crate::learn::player::{Caption, Player, notice, pictures};
+use crate::picture::stage::CAPTION;
 use crate::state::learn::lesson::Taught;
 use crate::state::learn::tour::Tour;
 use crate::state::{Dispatch, State, use_dispatch};
-
-/// The number of exercises in the exam.
-const EXERCISES: u32 = 12;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -66,40 +63,40 @@ pub(crate) fn Stage(props: &Props) -> Html {
     use_reading_place(state);
 
     let hint = task::use_hint(task_of(state));
-    let Caption { lead, remarks } = caption(&dispatch, state, &hint);
-    let detail = (!remarks.is_empty()).then(|| remarks.into_iter().collect::<Html>());
     let name = if state.lesson_task().is_some() { "Task" } else { wording.page("explanation", "Lesson") };
 
-    html! {
-        <main class={classes(state)} data-now={state.playback.now.as_micros().to_string()}>
-            <section class="player" aria-label={name.to_owned()}>
-                <Headline
-                    {lead}
-                    {detail}
-                    why={None}
-                    meter={if props.picture.is_none() { meter(&calm) } else { None }}
-                    words={wording.picture()}
-                    caption={wording.page("text", "Text").to_owned()}
-                />
-                <div class="tray">{ buttons(&dispatch, state) }{ props.below.clone() }</div>
-                { steps::step_bar(&dispatch, state).html_in(&wording.picture()) }
-            </section>
-            if let Some(picture) = &props.picture {
-                { picture.clone() }
-            } else if !state.place.lesson().is_some_and(Taught::is_text_only) {
-                <div class="pictures">
-                    { ring }
-                    { table }
-                    if let Some(tour) = calm.place.tour() {
-                        { receipts::receipts(tour, &calm.run.view) }
-                    } else {
-                        { data::data(state, &calm.run.view) }
-                    }
-                    { props.beside.clone() }
-                </div>
-            }
-        </main>
+    let picture = if let Some(picture) = &props.picture {
+        picture.clone()
+    } else if state.place.lesson().is_some_and(Taught::is_text_only) {
+        Html::default()
+    } else {
+        pictures(html! {
+            <>
+                { ring }
+                { table }
+                if let Some(tour) = calm.place.tour() {
+                    { receipts::receipts(tour, &calm.run.view) }
+                } else {
+                    { data::data(state, &calm.run.view) }
+                }
+                { props.beside.clone() }
+            </>
+        })
+    };
+
+    Player {
+        name: name.to_owned(),
+        class: classes(state),
+        now: state.playback.now,
+        caption: caption(&dispatch, state, &hint),
+        caption_name: wording.page("text", "Text").to_owned(),
+        meter: if props.picture.is_none() { meter(&calm) } else { None },
+        words: wording.picture(),
+        picture,
+        tray: html! { <>{ buttons(&dispatch, state) }{ props.below.clone() }</> },
+        steps: steps::step_bar(&dispatch, state),
     }
+    .html()
 }
 
 /// Returns the task in which the reader acts freely: the task of a lesson, or a challenge of the tour.
@@ -111,10 +108,10 @@ fn caption(dispatch: &Dispatch, state: &State, hint: &task::Hint) -> Caption {
     let beat = state.place.lesson().and_then(|taught| Some((taught, taught.shown()?)));
     let mut caption = match (task_of(state), beat) {
         (Some(task), _) => task::caption(state, task, hint),
-        (None, Some((taught, beat))) => Caption::of_beat(dispatch, state, taught, beat),
+        (None, Some((taught, beat))) => caption::of_beat(dispatch, state, taught, beat),
         (None, None) => Caption { lead: "Loading the lesson…".into(), remarks: Vec::new() },
     };
-    caption.remarks.extend(state.notice.as_deref().map(caption::notice));
+    caption.remarks.extend(state.notice.as_deref().map(notice));
     caption
 }
 
@@ -144,10 +141,6 @@ fn classes(state: &State) -> Classes {
     let is_exercise = taught.is_some_and(|taught| taught.number() >= EXAM || taught.own.is_some());
 
     classes!(
-        "places",
-        "staged",
-        "learning",
-        "taught",
         state.playback.playing.then_some("playing"),
         // The run of a settled cluster plays on, so `playing` doesn't tell whether the beat's own motion is over.
         has_ended.then_some("ended"),

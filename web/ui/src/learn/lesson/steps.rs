@@ -5,9 +5,9 @@ use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
 use super::result::onward;
+use super::task_of;
 use super::wording::Wording;
-use super::{EXERCISES, task_of};
-use crate::facts::progress::LESSONS;
+use crate::facts::progress::{EXERCISES, LESSONS};
 use crate::facts::tasks::Task;
 use crate::picture::steps::{Position, Scrubber, StepBar, StepButton, Weight};
 use crate::state::learn::lesson::{Taught, Turn};

@@ -5,10 +5,10 @@
 
 use yew::prelude::*;
 
-use super::caption::{Caption, remark};
 use super::wording::Wording;
 use crate::common::words::{coloured, with_names};
 use crate::facts::tasks::{Click, Task};
+use crate::learn::player::{Caption, remark};
 use crate::state::{PlaceAction, State, on, use_dispatch};
 use crate::widgets::icon::{Picture, icon};
 

@@ -1,29 +1,23 @@
-//! The places beside the path: the rules, the exam, the practice, Build, the saved work, the library, and lectures.
+//! The places beside the path: the rules, the practice, Build, the saved work, the library, and lectures.
 
 use yew::prelude::*;
 
 use crate::browser::storage;
 use crate::common::header::to_build;
 use crate::facts::path::QUESTION_MINUTES;
-use crate::facts::progress::{EXAM, LESSONS};
 use crate::learn::map::Course;
 use crate::state::learn::lecture::Edit;
 use crate::state::learn::teaching::Teaching;
-use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PracticeAction, Shelf, Wanted, on};
+use crate::state::{Action, Page, PanelAction, PlaceAction, PracticeAction, Shelf, on};
 
 impl Course<'_> {
     pub(super) fn beyond(&self) -> Html {
-        // The last attack has no rule of its own.
-        let won = (1..LESSONS).filter(|number| self.progress.has_attack(*number)).count();
-        let rules = format!("One page to print. {won} of {} attacks won.", LESSONS - 1);
-
         html! {
             <div class="beyond">
                 <section aria-labelledby="map-test">
                     <h3 id="map-test">{ "Along the way" }</h3>
-                    { self.goal("The rules of Raft", rules, PlaceAction::ShowPage(Some(Page::Sheet)).into()) }
+                    { self.goal("The rules of Raft", "One page to print.".to_owned(), PlaceAction::ShowPage(Some(Page::Sheet)).into()) }
                     { self.goal("Practice", format!("Fresh logs, {QUESTION_MINUTES} min for each question."), PracticeAction::Start.into()) }
-                    { self.exam() }
                     <p>
                         { self.link("Result of the exam", PanelAction::ShowResult(true)) }
                         { to_build(Some("more"), "Build your own Raft") }
@@ -55,21 +49,6 @@ impl Course<'_> {
                 </section>
             </div>
         }
-    }
-
-    /// Returns the way to the first exercise without an answer.
-    fn exam(&self) -> Html {
-        let exercises = self.lessons.get(LESSONS as usize..).unwrap_or_default();
-        let open: Vec<_> = exercises.iter().filter(|card| self.progress.answer(&card.name).is_none()).collect();
-        let (all, minutes) = (exercises.len(), open.len() as u32 * QUESTION_MINUTES);
-        let words = match open.len() {
-            left if left == all => format!("{all} exercises, {minutes} min."),
-            0 => format!("✓ You have answered all {all} exercises."),
-            left => format!("{left} of {all} exercises are left, {minutes} min."),
-        };
-
-        let first = open.first().map_or(EXAM.to_string(), |card| card.name.clone());
-        self.goal("Exam", words, OpenAction::Want(Wanted::new(Shelf::Lessons, first)).into())
     }
 
     fn goal(&self, name: &'static str, words: String, action: Action) -> Html {

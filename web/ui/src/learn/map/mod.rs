@@ -1,4 +1,4 @@
-//! The map of "Learn": the tour, the ten parts after it, the place of the learner, and the minutes of each part.
+//! The map of "Learn": one button that continues the course, the path with the learner's place on it, and what lies beside it.
 
 mod beyond;
 mod path;
@@ -12,6 +12,7 @@ use crate::browser::focus;
 use crate::common::header::{Tab, places};
 use crate::common::library::files::use_list;
 use crate::common::library::shelf::Card;
+use crate::facts::path::Station;
 use crate::facts::progress::Progress;
 use crate::state::{Dispatch, Notice, PlaceAction, Shelf, State, use_dispatch};
 
@@ -27,6 +28,8 @@ struct Props {
 struct Course<'a> {
     dispatch: &'a Dispatch,
     progress: &'a Progress,
+    /// The station at which the learner continues. `None` after the whole course.
+    next: Option<Station>,
     /// Both lists are empty while they load.
     attacks: &'a [Card],
     lessons: &'a [Card],
@@ -53,7 +56,7 @@ fn Map(Props { progress, notice }: &Props) -> Html {
     };
     let failure = attacks.as_ref().err().or(lessons.as_ref().err()).or(notice.as_ref().map(|notice| &notice.text));
     let [attacks, lessons] = [&attacks, &lessons].map(|list| list.as_ref().map_or(&[][..], |list| &list.cards));
-    let course = Course { dispatch, progress, attacks, lessons };
+    let course = Course { dispatch, progress, next: Station::next(progress), attacks, lessons };
 
     html! {
         <>
@@ -62,11 +65,8 @@ fn Map(Props { progress, notice }: &Props) -> Html {
                 if let Some(failure) = failure {
                     <p class="notice wrong" role="alert">{ failure }</p>
                 }
-                <div class="welcome">
-                    <h2 id={TITLE} tabindex="-1">{ "Learn Raft" }</h2>
-                    { course.go_on() }
-                </div>
-                <div class="levels">{ course.tour() }{ course.path() }</div>
+                <h2 id={TITLE} tabindex="-1">{ "Learn Raft" }</h2>
+                <div class="levels">{ course.go_on() }{ course.path() }</div>
                 { course.beyond() }
             </main>
         </>

@@ -1,100 +1,163 @@
-//! The ten parts of the course.
+//! The main button of the map, and the path from the tour to the exam.
 
 use yew::prelude::*;
 
 use crate::common::library::shelf::Card;
 use crate::facts::path::Station;
-use crate::facts::progress::{LESSONS, Progress};
+use crate::facts::progress::{EXERCISES, LESSONS, Progress, number_of};
 use crate::learn::map::{Course, tour};
-use crate::state::{Action, OpenAction, PlaceAction, PracticeAction, Shelf, Wanted, latest, on};
+use crate::state::{Action, OpenAction, PlaceAction, PracticeAction, Wanted, latest, on};
+
+const TOUR_TITLE: &str = "Raft in ten minutes";
 
 impl Course<'_> {
-    /// Returns the button that continues the course.
+    /// Returns the card with the next station, and the one button that continues the course.
     pub(super) fn go_on(&self) -> Html {
-        let (words, action) = match Station::next(self.progress) {
-            _ if tour::stopped_at(self.progress).is_some() => ("Continue the tour".to_owned(), self.open_tour()),
-            _ if tour::is_next(self.progress) => ("Take the tour".to_owned(), self.open_tour()),
-            Some(next @ Station::Attack(number)) => (format!("Continue with attack {number}"), self.open(next)),
-            Some(next @ Station::Lesson(number)) => (format!("Continue with lesson {number}"), self.open(next)),
-            None => ("Practise".to_owned(), PracticeAction::Start.into()),
+        let label = match self.next {
+            Some(Station::Tour) if tour::stopped_at(self.progress).is_some() => "Continue the tour".to_owned(),
+            Some(Station::Tour) => "Take the tour".to_owned(),
+            Some(station) => format!("Continue with {}", station.name()),
+            None => "Practise".to_owned(),
         };
-        html! { <button type="button" class="button primary" onclick={on(self.dispatch, action)}>{ words }</button> }
-    }
-
-    pub(super) fn path(&self) -> Html {
-        let next = if tour::is_next(self.progress) { None } else { Station::next(self.progress) };
-        let part = |number: u32| {
-            let stations = [Station::Attack(number), Station::Lesson(number)];
-            let is_done = stations.iter().all(|station| station.is_done(self.progress));
-            let is_here = next.is_some_and(|next| stations.contains(&next));
-            html! {
-                <li class={classes!(is_done.then_some("finished"), is_here.then_some("here"))}>
-                    <span class="number" aria-hidden="true">{ number }</span>
-                    { for stations.map(|station| self.station(station, next)) }
-                </li>
+        let title = match self.next {
+            Some(Station::Tour) => TOUR_TITLE.to_owned(),
+            Some(Station::Attack(part) | Station::Lesson(part) | Station::Task(part)) => {
+                format!("Part {part}: {}", title(self.lessons, part))
             }
+            Some(Station::Exam) => "The exam".to_owned(),
+            None => "Fresh questions about logs".to_owned(),
         };
+        let action = self.next.map_or(PracticeAction::Start.into(), |station| self.open(station));
 
         html! {
-            <section class="path" aria-label="The path">
-                <h3>{ "Then, Raft in depth" }</h3>
-                <p class="extent">{ summary(self.progress) }</p>
-                <p class="column-names" aria-hidden="true"><span /><span>{ "Attack" }</span><span>{ "Lesson and task" }</span></p>
-                <ol>{ for (1..=LESSONS).map(part) }</ol>
+            <section class="up-next" aria-label="Next for you">
+                <p><small>{ "Next for you" }</small>{ " " }<strong>{ title }</strong>{ " " }<span>{ self.summary() }</span></p>
+                <button type="button" class="button primary" onclick={on(self.dispatch, action)}>{ label }</button>
             </section>
         }
     }
 
-    fn station(&self, station: Station, next: Option<Station>) -> Html {
-        let (name, card) = match station {
-            Station::Attack(number) => (format!("Attack {number}"), self.attacks.get(number as usize - 1)),
-            Station::Lesson(number) => (format!("Lesson {number}"), self.lessons.get(number as usize - 1)),
-        };
-        let (is_next, is_done) = (next == Some(station), station.is_done(self.progress));
-        let minutes = format!("{} min", station.minutes());
-        let aside = match (is_done, is_next) {
-            (true, _) => "✓ done".to_owned(),
-            (false, true) => format!("You are here · {minutes}"),
-            (false, false) => minutes,
-        };
-
-        let class = classes!("station", is_done.then_some("finished"));
-        html! {
-            <button type="button" {class} aria-current={is_next.then_some("step")} onclick={on(self.dispatch, self.open(station))}>
-                <span class="unseen">{ format!("{name}: ") }</span>
-                <strong>{ card.map_or("…", Card::short_title) }</strong>{ " " }<small>{ aside }</small>
-            </button>
+    fn summary(&self) -> String {
+        let progress = self.progress;
+        let open = Station::of_parts().filter(|station| !is_behind(*station, progress));
+        match (self.next, open.map(|station| station.minutes(progress)).sum::<u32>()) {
+            (Some(Station::Tour), _) => {
+                "See how servers elect a leader, copy data and survive failures. You need no prior knowledge."
+                    .to_owned()
+            }
+            (_, 0) => "You have finished all ten parts. Now test yourself.".to_owned(),
+            (_, left) => {
+                format!("In each part, you break a rule, learn it, and try it. About {left} minutes are left.")
+            }
         }
     }
 
-    /// Returns the action that opens a station. One that was left for the map continues at its moment.
-    fn open(&self, station: Station) -> Action {
-        let (state, is_begun) = (latest(), !station.is_done(self.progress));
-        let behind = state.place.of_run();
-        let wanted = match station {
-            Station::Attack(number) if is_begun && behind.attack().is_some_and(|it| it.level.number == number) => None,
-            Station::Lesson(number) if is_begun && behind.lesson().is_some_and(|it| it.number() == number) => None,
-            Station::Attack(number) => Some(Wanted::new(Shelf::Attacks, number.to_string())),
-            Station::Lesson(number) => {
-                let is_it = |name: &str| self.lessons.get(number as usize - 1).is_some_and(|card| card.name == name);
-                let place = Wanted::saved_place(self.progress).filter(|place| is_begun && is_it(&place.name));
-                place.or_else(|| Some(Wanted::new(Shelf::Lessons, number.to_string())))
-            }
+    pub(super) fn path(&self) -> Html {
+        html! {
+            <ol class="path" aria-label="The path">
+                { self.tour() }
+                { for (1..=LESSONS).map(|number| self.part(number)) }
+                { self.exam() }
+            </ol>
+        }
+    }
+
+    fn tour(&self) -> Html {
+        let aside = match tour::stopped_at(self.progress) {
+            Some(place) => html! { <tour::Stop {place} /> },
+            None => self.aside(Station::Tour).into(),
         };
-        wanted.map_or(PlaceAction::ShowPage(None).into(), |wanted| OpenAction::Want(wanted).into())
+        let face = html! { <><strong>{ format!("The tour: {TOUR_TITLE}") }</strong>{ " " }<small>{ aside }</small></> };
+        self.row("▶", &[Station::Tour], self.button(Station::Tour, face))
+    }
+
+    fn part(&self, number: u32) -> Html {
+        let stations = Station::of_part(number);
+        let [attack, lesson, task] = stations;
+        let (attack_title, lesson_title) = (title(self.attacks, number), title(self.lessons, number));
+
+        let step = |station: Station, name: String, verb: &'static str| {
+            let face = html! {
+                <>
+                    <span class="unseen">{ name }{ " " }</span>
+                    <span>{ verb }</span>{ " " }<small>{ self.aside(station) }</small>
+                </>
+            };
+            self.button(station, face)
+        };
+        let content = html! {
+            <>
+                <strong>{ lesson_title }</strong>
+                { step(attack, format!("Attack {number}: {attack_title}"), "Break it") }
+                { step(lesson, format!("Lesson {number}: {lesson_title}"), "Learn it") }
+                { step(task, format!("Task {number}:"), "Try it") }
+            </>
+        };
+        self.row(&number.to_string(), &stations, content)
+    }
+
+    fn exam(&self) -> Html {
+        let minutes = Station::Exam.minutes(self.progress);
+        let aside = match self.progress.open_exercises().count() as u32 {
+            0 => format!("✓ You have answered all {EXERCISES} exercises."),
+            EXERCISES => format!("{EXERCISES} exercises, {minutes} min."),
+            left => format!("{left} of {EXERCISES} exercises are left, {minutes} min."),
+        };
+        let face = html! { <><strong>{ "Exam" }</strong>{ " " }<small>{ aside }</small></> };
+        self.row("★", &[Station::Exam], self.button(Station::Exam, face))
+    }
+
+    /// Returns a row of the path, whose `sign` stands on the line.
+    fn row(&self, sign: &str, stations: &[Station], content: Html) -> Html {
+        let is_finished = stations.iter().all(|station| is_behind(*station, self.progress));
+        let is_here = self.next.is_some_and(|next| stations.contains(&next));
+        html! {
+            <li class={classes!(is_finished.then_some("finished"), is_here.then_some("here"))}>
+                <span class="number" aria-hidden="true">{ if is_finished { "✓" } else { sign } }</span>
+                { content }
+            </li>
+        }
+    }
+
+    fn button(&self, station: Station, face: Html) -> Html {
+        let current = (self.next == Some(station)).then_some("step");
+        let onclick = on(self.dispatch, self.open(station));
+        html! { <button type="button" class="station" aria-current={current} {onclick}>{ face }</button> }
+    }
+
+    /// Returns the minutes of a station, or that it is done. The progress doesn't record whether a task was solved.
+    fn aside(&self, station: Station) -> String {
+        if station.is_done(self.progress) && !matches!(station, Station::Task(_)) {
+            "✓ done".to_owned()
+        } else {
+            format!("{} min", station.minutes(self.progress))
+        }
+    }
+
+    /// Returns the action that opens a station. An unfinished station continues where the learner has left it.
+    fn open(&self, station: Station) -> Action {
+        if station.is_done(self.progress) {
+            return PlaceAction::GoTo(station).into();
+        }
+        if latest().place.of_run().station() == Some(station) && station != Station::Exam {
+            return PlaceAction::ShowPage(None).into();
+        }
+
+        let saved = Wanted::saved_place(self.progress).filter(|place| match station {
+            Station::Tour => place.is_tour(),
+            Station::Lesson(number) => number_of(&place.name) == Some(number),
+            Station::Attack(_) | Station::Task(_) | Station::Exam => false,
+        });
+        saved.map_or(PlaceAction::GoTo(station).into(), |place| OpenAction::Want(place).into())
     }
 }
 
-fn summary(progress: &Progress) -> String {
-    let all: u32 = Station::all().map(Station::minutes).sum();
-    let left: u32 = Station::all().filter(|station| !station.is_done(progress)).map(Station::minutes).sum();
-    match left {
-        0 => "You have finished all ten parts. Now test yourself.".to_owned(),
-        _ if left == all => {
-            format!(
-                "The ten parts take about {all} minutes. In each part, you attack a cluster, and then take a lesson."
-            )
-        }
-        _ => format!("About {left} of {all} minutes are left. Take the parts in any order."),
-    }
+/// Whether the learner has passed a station. An attack whose solution was only shown is behind whoever has its lesson.
+fn is_behind(station: Station, progress: &Progress) -> bool {
+    station.is_done(progress) || matches!(station, Station::Attack(number) if progress.has_lesson(number))
+}
+
+/// Returns the title of the file with this number, or a placeholder while the list loads.
+fn title(cards: &[Card], number: u32) -> &str {
+    cards.get(number as usize - 1).map_or("…", Card::short_title)
 }

@@ -20,6 +20,7 @@ pub(super) use scenes::time_for;
 pub(in crate::state) use turn::Effect;
 pub(crate) use variables::named_variables;
 
+use crate::facts::path::Station;
 use crate::facts::progress::{EXAM, Progress};
 use crate::facts::results::Given;
 use crate::facts::tasks::{Control, Task};
@@ -390,6 +391,15 @@ impl Taught {
     /// Returns the number of the lesson, from 1. 0 outside of the course.
     pub(crate) fn number(&self) -> u32 {
         self.course().and_then(|name| name.split('-').next()?.parse().ok()).unwrap_or(0)
+    }
+
+    /// Returns the station of the course that this lesson is, or belongs to.
+    pub(crate) fn station(&self) -> Option<Station> {
+        match self.number() {
+            0 => self.guide.is_some().then_some(Station::Tour),
+            EXAM.. => Some(Station::Exam),
+            number => Some(Station::Lesson(number)),
+        }
     }
 
     /// Records the student's first answers: in the progress for the course, and in the tab for an own lesson.

@@ -36,7 +36,7 @@ pub(in crate::state) struct Moments {
 
 /// How far the visitor has read a caption. The default is a caption without an event, such as the goal of a task.
 #[derive(Clone, Copy, Default)]
-pub(in crate::state) struct Caption {
+pub(crate) struct Caption {
     moments: Moments,
     /// The real seconds for the whole caption, and those that the visitor still needs.
     whole: f64,
@@ -58,6 +58,11 @@ impl Caption {
 
     pub(super) fn is_read(&self) -> bool {
         self.unread <= 0.0
+    }
+
+    /// Whether the event of the beat is still to come, or under way.
+    pub(crate) fn awaits_event(&self, now: Instant) -> bool {
+        now < self.moments.climax
     }
 
     /// Whether the beat has more to show.

@@ -99,7 +99,7 @@ pub(crate) struct Pace {
     /// The cluster of a comparison whose headline is on the stage.
     side: Side,
     reading: Reading,
-    pub(super) caption: Caption,
+    pub(crate) caption: Caption,
 }
 
 impl Pace {

@@ -52,7 +52,7 @@ impl State {
         let taught = self.place.lesson().cloned();
         match (turn, &taught) {
             (Turn::Lab, _) => self.leave_course(taught.as_ref()),
-            (Turn::Task, Some(taught)) => self.begin_task(taught),
+            (Turn::Task, Some(taught)) => self.begin_task(taught.number()),
             (_, Some(taught)) => self.carry_out(taught.turn(turn, &self.run.view, &self.visitor.progress)),
             (Turn::Next, None) => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
             (Turn::Return, None) => self.return_to_lesson(),

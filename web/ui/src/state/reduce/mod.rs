@@ -7,6 +7,7 @@
 mod actions;
 mod attack;
 mod comparison;
+mod course;
 mod lecture;
 mod lesson;
 mod opening;

@@ -14,6 +14,7 @@ impl State {
         match action {
             PlaceAction::Learn(turn) => self.turn(turn),
             PlaceAction::Attack(action) => self.reduce_attack(action),
+            PlaceAction::GoTo(station) => self.go_to_station(station),
             PlaceAction::ShowPage(page) => self.show_page(page),
             PlaceAction::CloseTask => self.place.set_task(None),
             PlaceAction::SetNote(text) => self.place.set_note(note_of(&text)),

@@ -97,15 +97,15 @@ impl State {
     }
 
     /// Opens a healthy cluster with the task of a lesson.
-    pub(in crate::state) fn begin_task(&mut self, taught: &Taught) {
+    pub(in crate::state) fn begin_task(&mut self, number: u32) {
         let told = self.told();
         let mut setup = Address::default().setup();
-        setup.raft.no_op_on_election = taught.number() >= NO_OP_LESSON;
+        setup.raft.no_op_on_election = number >= NO_OP_LESSON;
         let run = Run { setup, commands: Vec::new() };
         self.open_run(Shared { at: Some(SETTLED), ..run.into() }.into(), Extras::default(), false);
         self.playback.playing = !self.visitor.ease.still;
-        let task = Some(Task::new(taught.number(), &self.run.view));
-        Rc::make_mut(&mut self.visitor.progress).attacks(taught.number() + 1);
+        let task = Some(Task::new(number, &self.run.view));
+        Rc::make_mut(&mut self.visitor.progress).attacks(number + 1);
         self.place = Place::Lab(Lab { task, told, ..Lab::default() });
     }
 }

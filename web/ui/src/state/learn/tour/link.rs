@@ -2,11 +2,10 @@
 
 use std::fmt;
 
+use crate::facts::progress::TOUR;
 use crate::facts::route::Route;
 use crate::state::{Shelf, Wanted};
 
-/// The name of the tour's route and of its folder. The saved progress knows the tour as a lesson of this name.
-pub(crate) const TOUR: &str = "tour";
 const SCREEN: &str = "screen";
 const LANGUAGE: &str = "lang";
 

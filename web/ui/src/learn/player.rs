@@ -1,0 +1,79 @@
+//! The layout of everything that the course plays: the tour, an attack, a lesson and its task.
+//!
+//! The caption with the meter is on top, then come the picture, a tray of buttons, and the step bar. Each part has a box
+//! of a fixed size, so the picture and the main button stay in their places through the whole course. The player only
+//! arranges these parts, and doesn't know what it plays.
+
+use raftarium_sim::core::Instant;
+use raftarium_sim::story::Meter;
+use yew::prelude::*;
+
+use crate::picture::stage::Headline;
+use crate::picture::steps::StepBar;
+use crate::picture::words::Words;
+use crate::state::{About, Notice};
+
+/// The contents of the player.
+pub(crate) struct Player {
+    /// The accessible name, such as "Lesson".
+    pub(crate) name: String,
+    /// Further classes of the page's main part.
+    pub(crate) class: Classes,
+    pub(crate) now: Instant,
+    pub(crate) caption: Caption,
+    /// The accessible name of the caption.
+    pub(crate) caption_name: String,
+    pub(crate) meter: Option<Meter>,
+    /// The language of the meter and of the step bar.
+    pub(crate) words: Words,
+    /// Usually the result of [`pictures`].
+    pub(crate) picture: Html,
+    /// The answers, or the buttons with which the learner acts on the cluster.
+    pub(crate) tray: Html,
+    pub(crate) steps: StepBar,
+}
+
+/// The texts at the top of the player.
+pub(crate) struct Caption {
+    pub(crate) lead: Html,
+    /// Each [`remark`] has a line of its own.
+    pub(crate) remarks: Vec<Html>,
+}
+
+impl Player {
+    pub(crate) fn html(self) -> Html {
+        let Caption { lead, remarks } = self.caption;
+        let detail = (!remarks.is_empty()).then(|| remarks.into_iter().collect::<Html>());
+        let class = classes!("places", "staged", "learning", "taught", self.class);
+
+        html! {
+            <main {class} data-now={self.now.as_micros().to_string()}>
+                <section class="player" aria-label={self.name}>
+                    <Headline {lead} {detail} why={None} meter={self.meter} words={self.words.clone()} caption={self.caption_name} />
+                    <div class="tray">{ self.tray }</div>
+                    { self.steps.html_in(&self.words) }
+                </section>
+                { self.picture }
+            </main>
+        }
+    }
+}
+
+/// Arranges the ring, the logs and whatever stands beside them.
+pub(crate) fn pictures(parts: Html) -> Html {
+    html! { <div class="pictures">{ parts }</div> }
+}
+
+/// Returns a line below the lead of a caption.
+pub(crate) fn remark(class: &'static str, content: Html) -> Html {
+    html! { <span {class}>{ content }{ " " }</span> }
+}
+
+/// Returns the remark for a notice. Screen readers get a success with the events of the run.
+pub(crate) fn notice(notice: &Notice) -> Html {
+    if notice.about == About::Success {
+        html! { <span class="done" aria-hidden="true">{ &notice.text }</span> }
+    } else {
+        html! { <span class="wrong" role="alert">{ &notice.text }</span> }
+    }
+}
