@@ -75,15 +75,15 @@ test("a slider plays a cluster of each size, and a click on a server makes the n
     assert.equal((await person.servers()).length, count);
   }
   await page.keyboard.press("Home");
-  await person.lesson.getByText("The majority depends on the cluster's size.").waitFor();
+  await person.lesson.getByText("A majority is also called a quorum.").waitFor();
   await page.keyboard.press("End");
   await person.button("Next").click();
-  await person.lesson.getByText("agree on one order").waitFor();
+  await person.lesson.getByText("acts like one reliable server").waitFor();
   assert.equal((await person.servers()).length, 5);
   await page.goto(`${visit.url}#lesson=3&step=11`);
   await person.lesson.getByText("Click S5 to crash it.").waitFor();
   await person.server("S5").click();
-  await person.lesson.getByText("S5 crashes and misses two writes").waitFor();
+  await person.lesson.getByText("S5 crashes and misses y=2").waitFor();
 });
 
 test("a second line splits the network in three", async (t) => {

@@ -42,6 +42,30 @@ pub(crate) fn scenes(text: &str) -> Vec<Scene> {
     Lesson::read(text).expect("a lesson").path.expect("a lesson has beats").into_scenes()
 }
 
+/// The beats of the lessons that a learner sees.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Way {
+    Whole,
+    WithoutRecap,
+}
+
+impl Way {
+    pub(crate) const BOTH: [Self; 2] = [Self::Whole, Self::WithoutRecap];
+}
+
+/// Returns the scenes with only the beats of one way.
+pub(crate) fn scenes_on(way: Way, text: &str) -> Vec<Scene> {
+    let mut scenes = scenes(text);
+    if way == Way::WithoutRecap {
+        let lesson = Scenario::from_json(text).expect("a lesson");
+        let mut steps = lesson.steps_of_beats().into_iter();
+        for scene in &mut scenes {
+            scene.path.beats.retain(|_| !steps.next().expect("each beat has a step").is_recap());
+        }
+    }
+    scenes
+}
+
 /// Returns the name and the content of each lesson.
 pub(crate) fn lessons() -> Vec<(String, String, Scenario)> {
     let read = |(name, text): (String, String)| {
@@ -174,11 +198,29 @@ fn the_answers_within_a_scene_are_played_in_its_world() {
 #[test]
 fn the_reader_acts_at_least_on_every_ninth_screen() {
     for (name, text, _) in lessons().into_iter().filter(|(_, _, lesson)| lesson.group == Group::Course) {
+        for way in Way::BOTH {
+            let required = scenes_on(way, &text).into_iter().filter(|scene| !scene.is_deeper);
+            let beats: Vec<Beat> = required.flat_map(|scene| scene.path.beats).collect();
+            assert!(beats.iter().any(|beat| beat.question.is_some()), "{name}, {way:?}: the reader never acts");
+
+            let idle = beats.windows(9).position(|nine| nine.iter().all(|beat| beat.question.is_none()));
+            assert_eq!(idle, None, "{name}, {way:?}: nine screens without an action begin at the beat with this index");
+        }
+    }
+}
+
+/// The beat after a question carries out its move or explains its answer, and the last beat finishes the lesson.
+#[test]
+fn neither_the_beat_after_a_new_question_nor_the_end_is_a_recap() {
+    for (name, text, lesson) in lessons() {
+        let is_recap = Vec::from_iter(lesson.steps_of_beats().iter().map(|step| step.is_recap()));
         let required = scenes(&text).into_iter().filter(|scene| !scene.is_deeper);
         let beats: Vec<Beat> = required.flat_map(|scene| scene.path.beats).collect();
 
-        let idle = beats.windows(9).position(|nine| nine.iter().all(|beat| beat.question.is_none()));
-        assert_eq!(idle, None, "{name}: nine screens without an action begin at the beat with this index");
+        for (at, beat) in beats.iter().enumerate().filter(|(_, beat)| beat.question.is_some()) {
+            assert!(is_recap[at] || !is_recap[at + 1], "{name}: {}", beat.says);
+        }
+        assert!(!is_recap[beats.len() - 1..].contains(&true), "{name}");
     }
 }
 

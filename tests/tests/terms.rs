@@ -1,7 +1,7 @@
 //! Reads the tour and the lessons as a beginner does, and checks that no term is used before its introduction.
 //!
-//! The reader may skip "Go deeper", and sees only one answer to each question. So a term from "Go deeper" is known only
-//! in later optional scenes and in the exam, and a term from an answer is known only in that answer.
+//! The reader may skip "Go deeper" and the recap of the tour, and sees only one answer to each question. So a term from
+//! "Go deeper" is known only in later optional scenes and in the exam, and a term from an answer only in that answer.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use raftarium_sim::gallery::markup::{Mention, Piece, pieces, plain};
 use raftarium_sim::gallery::{Beat, Path};
 use raftarium_sim::scenario::Group;
 
-use crate::course::{scenes, static_json, tour_and_lessons};
+use crate::course::{Way, scenes_on, static_json, tour_and_lessons};
 
 /// The keys of the terms that the reader has met, in lower case.
 type Known = BTreeSet<String>;
@@ -60,8 +60,8 @@ impl Reader {
         Self { spellings: spellings(), known: Known::new(), known_from_deeper: Known::new(), complaints: Vec::new() }
     }
 
-    fn read_lesson(&mut self, text: &str, group: Group) {
-        for scene in scenes(text) {
+    fn read_lesson(&mut self, text: &str, group: Group, way: Way) {
+        for scene in scenes_on(way, text) {
             if scene.is_deeper || group == Group::Exam {
                 self.known_from_deeper = self.read_path(&scene.path, &self.known | &self.known_from_deeper);
             } else {
@@ -118,11 +118,13 @@ impl Reader {
 
 #[test]
 fn each_term_is_defined_once_and_introduced_before_its_use() {
-    let mut reader = Reader::new();
     let mut wrong = Vec::new();
-    for (name, text, lesson) in tour_and_lessons() {
-        reader.read_lesson(&text, lesson.group);
-        wrong.extend(reader.complaints.drain(..).map(|complaint| format!("{name}: {complaint}")));
+    for way in Way::BOTH {
+        let mut reader = Reader::new();
+        for (name, text, lesson) in tour_and_lessons() {
+            reader.read_lesson(&text, lesson.group, way);
+            wrong.extend(reader.complaints.drain(..).map(|complaint| format!("{name}, {way:?}: {complaint}")));
+        }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
@@ -137,8 +139,8 @@ fn an_early_an_undefined_and_a_skipped_term_are_noticed() {
         r#"{ "version": 1, "title": "Second", "group": "course", "steps": [{ "say": "A leader's [[log]]." }] }"#;
 
     let mut reader = Reader::new();
-    reader.read_lesson(first, Group::Course);
-    reader.read_lesson(second, Group::Course);
+    reader.read_lesson(first, Group::Course, Way::Whole);
+    reader.read_lesson(second, Group::Course, Way::Whole);
 
     let expected = [
         "“leader” comes too early in “Leaders decide.”",

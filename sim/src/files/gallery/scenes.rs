@@ -57,6 +57,16 @@ impl Path {
     }
 }
 
+impl Step {
+    /// Whether the beat of this step only repeats the tour. Like the marks of the first edition, this mark is a word in
+    /// the step's name, so that every release can read the file.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_recap(&self) -> bool {
+        self.name.as_deref().is_some_and(|name| name.split(' ').any(|word| word == "recap"))
+    }
+}
+
 impl Scenario {
     /// Returns the scenes that follow the main steps.
     #[doc(hidden)]

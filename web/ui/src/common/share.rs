@@ -300,15 +300,7 @@ fn take(dispatch: &Dispatch, file: &File) {
             dispatch.emit(NoticeAction::Tell(format!("Opened the run in {name}.")).into());
         }
         Ok(Ok((Parsed::Lesson(lesson), text))) => {
-            let opened = Opened {
-                lesson: *lesson,
-                place: None,
-                at: None,
-                beat: 0,
-                title: None,
-                next: None,
-                own: Some(text.into()),
-            };
+            let opened = Opened { own: Some(text.into()), ..Opened::new(*lesson) };
             let what = match opened.lesson.kind {
                 LessonKind::Scenario => "scenario",
                 LessonKind::Mistake => "mistake",

@@ -324,7 +324,7 @@ fn lessons() -> Vec<Rc<State>> {
 
         let lesson = Lesson::read(&text).expect("a valid lesson");
         let place = Some((Shelf::Lessons, name));
-        let opened = Opened { lesson, place, at: None, beat: 0, title: None, next: None, own: None };
+        let opened = Opened { place, ..Opened::new(lesson) };
         pages.push(after(fixture::start(), [OpenAction::OpenLesson(Box::new(opened)).into()]));
     }
     pages

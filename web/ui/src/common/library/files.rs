@@ -2,7 +2,6 @@
 
 use std::rc::{Rc, Weak};
 
-use raftarium_sim::gallery::Lesson;
 use yew::prelude::*;
 
 use crate::browser::fetch;
@@ -60,16 +59,9 @@ pub(crate) fn use_wanted(wanted: &Option<Rc<Wanted>>, dispatch: &Dispatch) {
 
 fn open_own(text: Rc<str>, beat: usize) -> Action {
     match address::parse_file(&text) {
-        Ok(Parsed::Lesson(lesson)) => OpenAction::OpenLesson(Box::new(Opened {
-            lesson: *lesson,
-            place: None,
-            at: None,
-            beat,
-            title: None,
-            next: None,
-            own: Some(text),
-        }))
-        .into(),
+        Ok(Parsed::Lesson(lesson)) => {
+            OpenAction::OpenLesson(Box::new(Opened { beat, own: Some(text), ..Opened::new(*lesson) })).into()
+        }
         Ok(_) => OpenAction::CannotFetch("This link has no lesson in it.".to_owned()).into(),
         Err(why) => OpenAction::CannotFetch(why).into(),
     }
@@ -147,21 +139,10 @@ fn open(wanted: &Rc<Wanted>, card: &Card, next: Option<String>, current: Weak<()
             Some(text) if shelf == Shelf::Attacks => return open_level(&wanted, name.clone(), &text, &dispatch),
             text => text,
         };
-        let wanted = wanted.in_current_edition(text.as_deref().unwrap_or_default());
-        dispatch.emit(match text.map(|text| Lesson::read(&text)) {
-            Some(Ok(lesson)) => {
-                let place = Some((shelf, name.clone()));
-                let (at, beat, next) = (wanted.at, wanted.beat, next.clone());
-                OpenAction::OpenLesson(Box::new(Opened {
-                    lesson,
-                    place,
-                    at,
-                    beat,
-                    title: Some(title.clone()),
-                    next,
-                    own: None,
-                }))
-                .into()
+        dispatch.emit(match text.map(|text| Opened::of_file(&wanted, &name, &text)) {
+            Some(Ok(opened)) => {
+                OpenAction::OpenLesson(Box::new(Opened { title: Some(title.clone()), next: next.clone(), ..opened }))
+                    .into()
             }
             Some(Err(error)) => {
                 OpenAction::CannotFetch(format!("The {} “{name}” cannot be shown: {error}.", shelf.one())).into()

@@ -76,13 +76,11 @@ pub(super) async fn load(
         Content::File(shelf, name) => {
             let text = read_file(&format!("{}/{name}.json", shelf.folder())).await.ok_or(NO_RUN)?;
             Loaded::Story(Box::new(Opened {
-                lesson: Lesson::read(&text).map_err(|_| NO_RUN)?,
                 place: Some((*shelf, name.clone())),
-                at: None,
                 beat: step.saturating_sub(1),
                 title: Some(answered.showing().title.clone()),
                 next: answered.neighbour(1).map(|next| entry.runs[next].title.clone()),
-                own: None,
+                ..Opened::new(Lesson::read(&text).map_err(|_| NO_RUN)?)
             }))
         }
     };

@@ -22,8 +22,7 @@ fn new_run(seed: u64) -> Action {
 fn lesson() -> Action {
     let lesson = Lesson::read(LESSON).expect("a valid lesson");
     let place = Some((Shelf::Lessons, "04-the-leader-crashes".to_owned()));
-    OpenAction::OpenLesson(Box::new(Opened { lesson, place, at: None, beat: 1, title: None, next: None, own: None }))
-        .into()
+    OpenAction::OpenLesson(Box::new(Opened { place, beat: 1, ..Opened::new(lesson) })).into()
 }
 
 fn learn(turn: Turn) -> Action {

@@ -2,6 +2,7 @@
 
 mod cards;
 mod editions;
+mod recap;
 mod scenes;
 #[cfg(test)]
 mod tests;
@@ -14,6 +15,7 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question, Scene, markup};
 use raftarium_sim::scenario::Focus;
 use raftarium_sim::{Command, Op, Run, Shared, Timed, View};
+pub(crate) use recap::Recap;
 pub(crate) use scenes::minutes;
 #[cfg(test)]
 pub(super) use scenes::time_for;
@@ -56,6 +58,8 @@ pub(crate) struct Taught {
     /// `None` unless the lesson is the tour.
     pub(super) guide: Option<Guide>,
     scenes: Rc<Vec<Scene>>,
+    /// The beats that Next passes over.
+    pub(in crate::state) recap: Recap,
     /// The current beat of the lesson, from 0, counted through all scenes.
     pub(crate) beat: usize,
     /// The answer to its question, and the current beat of the answer.
@@ -130,6 +134,7 @@ impl Taught {
             own,
             guide: None,
             scenes: Rc::new(path.into_scenes()),
+            recap: Recap::default(),
             beat: 0,
             answer: None,
             feedback: None,
@@ -286,14 +291,15 @@ impl Taught {
             return None;
         }
         let (path, beat) = self.here()?;
+        let following = self.following_beat();
         Some(match self.answer {
             Some((answer, at)) if at + 1 < path.beats.len() => {
                 Self { answer: Some((answer, at + 1)), feedback: None, is_rewound: false, ..self.clone() }
             }
-            Some(_) if self.beat_in_scene(self.beat + 1).is_some_and(|next| next.from < beat.until) => {
-                Self { is_rewound: true, ..self.at(self.beat + 1) }
+            Some(_) if self.beat_in_scene(following).is_some_and(|next| next.from < beat.until) => {
+                Self { is_rewound: true, ..self.at(following) }
             }
-            Some(_) | None => self.at(self.beat + 1),
+            Some(_) | None => self.at(following),
         })
     }
 
@@ -386,6 +392,7 @@ impl Taught {
         if let Some(name) = self.course() {
             Rc::make_mut(progress).reached(name, self.beat, self.ends());
         }
+        self.keep_way();
     }
 
     /// Returns the number of the lesson, from 1. 0 outside of the course.

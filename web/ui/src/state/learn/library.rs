@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use raftarium_sim::core::Instant;
-use raftarium_sim::gallery::Lesson;
+use raftarium_sim::gallery::{Lesson, LessonError};
 use raftarium_sim::levels::Moves;
 
 use crate::facts::progress::Edition;
 use crate::state::learn::attack::LevelEdition;
 use crate::state::learn::lecture::FetchPurpose;
+use crate::state::learn::lesson::Recap;
 use crate::state::learn::questions::QuestionLink;
 use crate::state::learn::tour::TourLink;
 
@@ -68,6 +69,8 @@ pub(crate) struct Wanted {
     pub(crate) beat: usize,
     /// The edition to which `at` and `beat` refer.
     pub(crate) edition: Edition,
+    /// Whether the learner knows the tour, and takes the lesson without its recap.
+    pub(crate) skips_recap: bool,
     /// The distance from `name` in its list: 1 is the next lesson, and -1 the previous one.
     pub(crate) beside: isize,
     /// The screen and the language, if the lesson is the tour.
@@ -91,6 +94,7 @@ impl Wanted {
             at: None,
             beat: 0,
             edition: Edition::First,
+            skips_recap: false,
             beside: 0,
             in_tour: TourLink::default(),
             in_question: QuestionLink::default(),
@@ -116,6 +120,26 @@ pub(crate) struct Opened {
     pub(crate) next: Option<String>,
     /// The text of a lesson that doesn't come with the page.
     pub(crate) own: Option<Rc<str>>,
+    /// The beats that the learner skips.
+    pub(crate) recap: Recap,
+}
+
+impl Opened {
+    /// Returns the whole lesson at its first beat, outside of any list.
+    pub(crate) fn new(lesson: Lesson) -> Self {
+        Self { lesson, place: None, at: None, beat: 0, title: None, next: None, own: None, recap: Recap::default() }
+    }
+
+    /// Reads the fetched `file` of a request, whose full name is `name`.
+    pub(crate) fn of_file(wanted: &Wanted, name: &str, file: &str) -> Result<Self, LessonError> {
+        let wanted = wanted.in_current_edition(file);
+        let recap = wanted.recap_in(name, file);
+
+        // A reload stays at its beat, even within the recap.
+        let beat = if wanted.skips_recap { recap.first_new_from(wanted.beat) } else { wanted.beat };
+        let place = Some((wanted.shelf, name.to_owned()));
+        Ok(Self { place, at: wanted.at, beat, recap, ..Self::new(Lesson::read(file)?) })
+    }
 }
 
 #[cfg(test)]
@@ -136,8 +160,7 @@ mod tests {
 
     fn opened(shelf: Shelf, name: &str, text: &str, at: Option<Instant>) -> Rc<State> {
         let lesson = Lesson::read(text).expect("a valid lesson");
-        let opened =
-            Opened { lesson, place: Some((shelf, name.into())), at, beat: 0, title: None, next: None, own: None };
+        let opened = Opened { place: Some((shelf, name.into())), at, ..Opened::new(lesson) };
         after(start(), [OpenAction::OpenLesson(Box::new(opened)).into()])
     }
 
@@ -213,7 +236,7 @@ mod tests {
         assert_eq!((&lesson.title, &lesson.source), (&told.title, &told.source));
         assert!(lesson.outcome.as_ref().is_some_and(|outcome| outcome.expected));
         let end = lesson.steps.last().and_then(|step| step.at).expect("the last step was reached");
-        let opened = Opened { lesson, place: None, at: Some(end), beat: 0, title: None, next: None, own: None };
+        let opened = Opened { at: Some(end), ..Opened::new(lesson) };
         let again = after(
             Rc::clone(&state),
             [OpenAction::Begin(Address::default()).into(), OpenAction::OpenLesson(Box::new(opened)).into()],

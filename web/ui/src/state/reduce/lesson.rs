@@ -22,7 +22,7 @@ const RUNNING_ON: Duration = Duration::from_secs(3);
 impl State {
     /// Opens a lesson at a beat or at a time. A file without texts opens as a run in the lab.
     pub(crate) fn open_lesson(&mut self, opened: Opened) {
-        let Opened { mut lesson, place, at, beat, title, next: next_title, own } = opened;
+        let Opened { mut lesson, place, at, beat, title, next: next_title, own, recap } = opened;
         self.opening.wanted = None;
         let warning = own.as_ref().and_then(|_| warning(&lesson));
         let Some(path) = lesson.path.take().filter(|path| !path.beats.is_empty()) else {
@@ -37,6 +37,7 @@ impl State {
         // A number beyond the last beat stands for the end of the lesson, which comes before its optional scenes.
         let mut taught = start.at(if beat < start.len() { beat } else { start.required_len().saturating_sub(1) });
         taught.place = place;
+        taught.recap = recap;
         taught.short_title = title;
         taught.next_title = next_title;
         taught.warning = warning.map(Rc::from);
@@ -76,6 +77,8 @@ impl State {
 
         match effect {
             Effect::Stay(next) => self.place = Place::learn(Learning::Lesson(next)),
+            // The motion of a skipped recap would only flash by.
+            Effect::Continue(next) if next.beat > before.beat + 1 => self.open_beat(next),
             Effect::Continue(next) => self.play_beat(next, Some(self.playback.now)),
             Effect::Open(next) => self.open_beat(next),
             Effect::Replay(next) => {

@@ -128,15 +128,7 @@ mod tests {
         files(Shelf::Lessons).into_iter().map(|(name, text)| {
             let lesson = Lesson::read(&text).expect("a lesson");
             let place = Some((Shelf::Lessons, name));
-            let open = |beat| Opened {
-                lesson: lesson.clone(),
-                place: place.clone(),
-                at: None,
-                beat,
-                title: None,
-                next: None,
-                own: None,
-            };
+            let open = |beat| Opened { place: place.clone(), beat, ..Opened::new(lesson.clone()) };
             let count = Taught::new(lesson.clone(), lesson.path.clone().expect("beats"), None).len();
             (0..count).map(|beat| after(start(), [OpenAction::OpenLesson(Box::new(open(beat))).into()])).collect()
         })

@@ -39,7 +39,7 @@ fn act(state: Rc<State>, action: impl Into<Action>) -> Rc<State> {
         Some(text) => {
             let (lesson, place) =
                 (Lesson::read(&text).expect("a valid lesson"), own.is_none().then_some((shelf, name)));
-            OpenAction::OpenLesson(Box::new(Opened { lesson, place, at: None, beat, title: None, next: None, own }))
+            OpenAction::OpenLesson(Box::new(Opened { place, beat, own, ..Opened::new(lesson) }))
         }
     };
     after(state, [opening.into()])

@@ -62,7 +62,12 @@ impl Taught {
 
 /// Estimates the minutes that a reader needs for these scenes.
 pub(crate) fn minutes<'a>(scenes: impl Iterator<Item = &'a Scene>) -> u32 {
-    let time: Duration = scenes.flat_map(|scene| &scene.path.beats).map(time_for).sum();
+    minutes_for(scenes.flat_map(|scene| &scene.path.beats))
+}
+
+/// Estimates the minutes that a reader needs for these beats.
+pub(super) fn minutes_for<'a>(beats: impl Iterator<Item = &'a Beat>) -> u32 {
+    let time: Duration = beats.map(time_for).sum();
     time.as_secs().div_ceil(60) as u32
 }
 

@@ -23,10 +23,7 @@ fn open(text: &str, beat: usize) -> Rc<State> {
     let lesson = Lesson::read(text).expect("a valid lesson");
     let place = Some((Shelf::Lessons, "04-the-leader-crashes".to_owned()));
     let state = Rc::new(State::new(Address::default().setup(), true));
-    state.reduce(
-        OpenAction::OpenLesson(Box::new(Opened { lesson, place, at: None, beat, title: None, next: None, own: None }))
-            .into(),
-    )
+    state.reduce(OpenAction::OpenLesson(Box::new(Opened { place, beat, ..Opened::new(lesson) })).into())
 }
 
 fn taught(state: &State) -> &Taught {
@@ -163,7 +160,7 @@ fn the_map_has_the_minutes_of_each_lesson_without_its_optional_scenes() {
 
 fn open_at(text: &str, place: Option<(Shelf, String)>) -> Rc<State> {
     let (lesson, own) = (Lesson::read(text).expect("a valid lesson"), place.is_none().then(|| text.into()));
-    let opened = Opened { lesson, place, at: None, beat: 0, title: None, next: None, own };
+    let opened = Opened { place, own, ..Opened::new(lesson) };
     crate::fixture::start().reduce(OpenAction::OpenLesson(Box::new(opened)).into())
 }
 
