@@ -87,6 +87,9 @@ fn add_remarks_of_lesson(remarks: &mut Vec<Html>, dispatch: &Dispatch, state: &S
     if let Some(warning) = taught.warning.as_deref().filter(|_| taught.begins()) {
         remarks.push(remark("wrong", warning.into()));
     }
+    if taught.follows_first_recap() {
+        remarks.push(remark("source", "The recap of the tour is skipped. Back shows it.".into()));
+    }
     if taught.is_rewound {
         remarks.push(remark("source", "Rewound to the moment before your answer.".into()));
     }

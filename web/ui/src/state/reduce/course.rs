@@ -13,7 +13,7 @@ impl State {
             Station::Task(number) => return self.begin_task(number),
             Station::Tour => Wanted::tour(),
             Station::Attack(number) => Wanted::new(Shelf::Attacks, number.to_string()),
-            Station::Lesson(number) => Wanted::new(Shelf::Lessons, number.to_string()),
+            Station::Lesson(number) => Wanted::lesson_on_path(number, &self.visitor.progress),
             Station::Exam => {
                 let number = self.visitor.progress.open_exercises().next().unwrap_or(EXAM);
                 Wanted::new(Shelf::Lessons, number.to_string())
