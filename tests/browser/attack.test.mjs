@@ -18,8 +18,8 @@ const visit = await sharedVisit({ hasTouch: true });
 
 const panel = (/** @type {Page} */ page) => page.getByRole("region", { name: "Attack", exact: true });
 
-/** The names of the button that triggers the loss. */
-const TRIGGER = /^(Heal the network, |Restart S\d.*, then |Send S\d any |Let |Look closer)/;
+/** The saved write whose promise is broken. */
+const broken = (/** @type {Page} */ page) => page.locator(".lied .is-receipt.harmed");
 
 /** Returns the moves of a solution, such as `250-cut-4-5_600-heal`. */
 function moves(/** @type {string} */ text) {
@@ -41,7 +41,7 @@ const WAYS = {
       await panel(page).getByRole("button", { name: /^Cut/ }).tap();
       const picker = page.getByRole("group", { name: "Servers to cut off" });
       for (const id of ids) await picker.getByRole("button", { name: `S${id}` }).tap();
-      await picker.getByRole("button", { name: "Cut", exact: true }).tap();
+      await picker.getByRole("button", { name: "Cut off" }).tap();
     },
     press: (id) => person.server(`S${id}`).tap(),
     button: (name) => panel(page).getByRole("button", { name }).tap(),
@@ -56,7 +56,7 @@ const WAYS = {
         await press(panel(page).getByRole("button", { name: /^Cut/ }));
         const picker = page.getByRole("group", { name: "Servers to cut off" });
         for (const id of ids) await press(picker.getByRole("button", { name: `S${id}` }));
-        await press(picker.getByRole("button", { name: "Cut", exact: true }));
+        await press(picker.getByRole("button", { name: "Cut off" }));
       },
       press: (id) => page.keyboard.press(`${id}`),
       button: (name) => press(panel(page).getByRole("button", { name })),
@@ -80,10 +80,17 @@ async function attack(/** @type {Page} */ page, /** @type {Hands} */ hands, /** 
     // The first move starts the time.
     if (after === solution[0].after) await page.getByRole("button", { name: "Pause", exact: true }).click();
   }
+  await skipToDamage(page);
+}
+
+/** Skips the time of an open attack until the promise breaks. */
+async function skipToDamage(/** @type {Page} */ page) {
   const stop = panel(page).getByText("Paused: the attack has worked");
-  // The button disappears with the last skip.
-  for (let waits = 0; waits < 40 && (await stop.count()) === 0; waits++) await hands.button("Skip ahead").catch(() => {});
-  assert.equal(await stop.count(), 1, `${page.url()}: ${await panel(page).innerText()}`);
+  await eventually("the attack works", async () => {
+    // The button disappears with the last skip.
+    await panel(page).getByRole("button", { name: "Skip ahead" }).evaluateAll((all) => all.forEach((it) => it.dispatchEvent(new MouseEvent("click", { bubbles: true }))));
+    return (await stop.count()) === 1;
+  });
 }
 
 /** Returns the levels that have a solution, and the final level, which nobody can win. */
@@ -101,29 +108,25 @@ function opened(/** @type {Page} */ page, /** @type {Level} */ { title }) {
   return page.getByRole("banner").getByText(title, { exact: true }).waitFor();
 }
 
-/** Wins a level, and goes through all its stages to the next level. With reduced motion, each stage shows its end at once. */
+/** Wins a level, and goes through all its stages to its lesson. With reduced motion, each stage shows its end at once. */
 async function solve(/** @type {Page} */ page, /** @type {Hands} */ hands, /** @type {Level} */ level) {
   await opened(page, level);
   await attack(page, hands, moves(level.solution));
-  await hands.button(TRIGGER);
+  await hands.button("Show the damage");
   await panel(page).getByText(/It lied! You needed \d/).waitFor();
-  await page.locator(".close-up .broken").waitFor();
+  await broken(page).waitFor();
 
   await hands.button("Switch the rule on");
-  const steps = Number((await panel(page).getByText("Step 1 of").textContent())?.split(" ").at(-1));
+  await page.getByText("What the rule checks").waitFor();
   await hands.button("Back");
   await hands.button("Switch the rule on");
-  for (let step = 2; step <= steps; step++) {
-    await hands.button("Next");
-    await panel(page).getByText(`Step ${step} of`).waitFor({ state: "attached" });
-  }
+  await hands.button("Next");
   await hands.button("Play with the rule");
-  await panel(page).getByText("The promise holds.").waitFor();
-  assert.match(await page.getByRole("region", { name: "The promise" }).innerText(), /✓|nothing promised/, level.title);
+  await panel(page).getByText("With the rule, the promise holds.").waitFor();
+  assert.equal(await page.locator(".harmed").count(), 0, level.title);
 
-  await hands.button("Show the rule");
-  await hands.button("Next attack");
-  await page.waitForURL(new RegExp(`#attack=0?${level.number + 1}-`));
+  await hands.button(/^Next: /);
+  await page.waitForURL(new RegExp(`#lesson=0?${level.number}`));
 }
 
 const LEVELS_WITH_EACH_MOVE = [4, 7, 8];
@@ -142,28 +145,28 @@ for (const way of Object.keys(WAYS)) {
     const { page, person } = await meet(visit, t, "#learn", STILL);
     const hands = WAYS[way](page, person);
     for (const level of levels) {
-      // The previous level may have led here already.
-      const address = `#attack=0${level.number}`;
-      if (!page.url().includes(address)) await page.goto(visit.url + address);
+      await page.goto(`${visit.url}#attack=${level.number}`);
       await solve(page, hands, level);
     }
 
     await page.goto(`${visit.url}#attack=${final.number}`);
     await opened(page, final);
-    await hands.button("I give up");
+    await hands.button("See all rules");
     await page.getByText(/3 of 9 attacks, with 6 moves/).waitFor();
   });
 }
 
 test("the first attack runs at once, and its address gets the moves", async (t) => {
   const { page, person } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
-  await panel(page).getByText("Can you make them lie?").waitFor();
+  await panel(page).getByText("Raft keeps the same data on several servers.").waitFor();
   const now = async () => Number(await page.locator("main").getAttribute("data-now"));
   const before = await now();
   await eventually("the cluster runs", async () => (await now()) > before);
   await person.drawAround(["S1"]);
-  await person.button(TRIGGER).click();
-  await page.locator(".slip.torn").waitFor();
+  await skipToDamage(page);
+  await person.button("Show the damage").click();
+  await person.button("Skip ahead").click();
+  await broken(page).waitFor();
   await eventually("the address has the attack", async () => /^#attack=01-[a-z-]+&moves=/.test(await page.evaluate(() => location.hash)));
   await page.reload();
   await panel(page).getByText("Somebody made this cluster lie, in 1 move.").waitFor();
@@ -172,45 +175,45 @@ test("the first attack runs at once, and its address gets the moves", async (t) 
 test("the first moves of newcomers win or teach, and the next visit continues", async (t) => {
   const { page, person } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
   await person.server("S3").click();
-  await page.getByRole("link", { name: "Take the tour" }).waitFor();
-  await panel(page).getByText("The leader S1 is in a group of 4 of 5 servers").waitFor();
+  await panel(page).locator(".happening").getByText("S3").first().waitFor();
   const { x, y } = await person.place("S1");
   await page.mouse.move(x + 75, y);
   await page.mouse.down();
   for (let turn = 0.2; turn < 6; turn += 0.2) await page.mouse.move(x + 75 * Math.cos(turn), y + 75 * Math.sin(turn));
   await page.mouse.up();
-  await panel(page).getByText(/Good: S1 (is cut off|has confirmed)/).waitFor();
+  await eventually("the line cuts S1 off", async () => /cut off/.test((await person.server("S1").getAttribute("aria-label")) ?? ""));
   await person.button("Start again").click();
   await person.server("S1").click();
+  await skipToDamage(page);
   await panel(page).getByText("is the leader now, but it is missing x=2.").waitFor();
-  await person.button(TRIGGER).click();
+  await person.button("Show the damage").click();
+  await person.button("Skip ahead").click();
   await panel(page).getByText("has taken the place of x=2").waitFor();
   await page.goto(`${visit.url}?again`);
-  await panel(page).getByRole("heading", { name: "Are two votes enough?" }).waitFor();
+  await page.getByRole("banner").getByText("Are two votes enough?").waitFor();
 });
 
 test("a link shows an attack, and asks for a better one", async (t) => {
   const { page, person } = await meet(visit, t, "attacks/04-who-may-win.html#moves=100-cut-4-5_500-crash-2_600-heal");
-  for (let waits = 0; waits < 40 && (await page.locator(".slip.torn").count()) === 0; waits++) await page.keyboard.press("ArrowRight");
+  for (let waits = 0; waits < 40 && (await broken(page).count()) === 0; waits++) await page.keyboard.press("ArrowRight");
   await panel(page).getByText("Can you do it in 2?").waitFor();
   await person.button("Try it").click();
-  await panel(page).getByText("2 moves").waitFor();
+  await person.button("Show me").waitFor();
 });
 
 test("a presenter goes through an attack and back", async (t) => {
   const { page } = await meet(visit, t, "?view=present#attack=7", STILL);
   await panel(page).getByText("disk is slow").waitFor();
   const solution = ["Crash S3.", "Cut off S1 and S2.", "Restart S3."];
-  const decision = ["receives x=2", "survive a crash", "Without the rule", "waits until"];
-  const stages = [...solution, "is missing x=2", "It lied", ...decision, "promise holds", "saved on disk"];
+  const stages = [...solution, "is missing x=2", "It lied", "survive a crash", "waits until", "promise holds"];
 
   for (const words of stages) {
     await page.keyboard.press("PageDown");
-    await panel(page).getByRole("heading", { name: words }).waitFor();
+    await panel(page).locator(".headline", { hasText: words }).waitFor();
   }
   for (const words of stages.reverse().slice(1)) {
     await page.keyboard.press("PageUp");
-    await panel(page).getByRole("heading", { name: words }).waitFor();
+    await panel(page).locator(".headline", { hasText: words }).waitFor();
   }
 });
 
@@ -219,10 +222,9 @@ test("each stage after an attack fits each window", async (t) => {
   await panel(page).getByText("Somebody made this cluster lie").waitFor();
 
   const found = [];
-  const decision = ["wants to become", "Whose votes", "Without the rule", "stays a candidate", "Every majority"];
-  for (const words of ["is missing x=2", "It lied", ...decision, "promise holds", "Use a new list"]) {
+  for (const words of ["is missing x=2", "It lied", "Whose votes", "stays a candidate", "promise holds"]) {
     await page.keyboard.press("ArrowRight");
-    await panel(page).getByRole("heading", { name: words }).waitFor();
+    await panel(page).locator(".headline", { hasText: words }).waitFor();
     for (const [name, size] of Object.entries(SIZES)) {
       await page.setViewportSize(size);
       const flaws = [...(await hidden(page)), ...(await flawsOfDecision(page))];
@@ -232,17 +234,31 @@ test("each stage after an attack fits each window", async (t) => {
   assert.deepEqual(found, []);
 });
 
-test("the decision plays each side, and leads to other logs", async (t) => {
+test("the decision leads to other logs, and back", async (t) => {
   const { page, person } = await meet(visit, t, "#attack=4&moves=100-cut-4-5_600-heal&edition=2", STILL);
-  for (const name of ["Skip ahead", TRIGGER, "Switch the rule on", "Next", "Try other logs"]) await person.button(name).click();
+  for (const name of ["Skip ahead", "Show the damage", "Switch the rule on", "Try other logs"]) await person.button(name).click();
   await eventually("the whiteboard is open", () => page.url().includes("#whiteboard"));
   await page.goBack();
   await page.getByText("What the rule checks").waitFor();
-  for (const name of ["Next", "Next", "Next", "Play with the rule", "Play without the rule"]) await person.button(name).click();
-  await page.locator(".slip.torn").waitFor();
 });
 
 test("an impossible attack is refused", async (t) => {
   const { page } = await meet(visit, t, "#attack=4&moves=100-explode");
   await page.getByText("“100-explode” is not a move").waitFor();
+});
+
+test("the main button alone leads through an attack to its lesson, and wins nothing", async (t) => {
+  const { page } = await meet(visit, t, "#attack=2", STILL);
+  const main = page.locator("#next-step");
+  assert.equal(await main.getAttribute("class"), "button");
+
+  const corners = new Set();
+  for (const label of ["Show me", "Cut off S4 and S5", "Show the damage", "Switch the rule on", "Next", "Play with the rule", "Next: "]) {
+    await main.filter({ hasText: label }).waitFor();
+    corners.add(await main.evaluate((it) => `${it.getBoundingClientRect().right} ${it.getBoundingClientRect().bottom}`));
+    await main.click();
+  }
+  await page.waitForURL(/#lesson=0?2/);
+  assert.equal(corners.size, 1);
+  assert.doesNotMatch((await page.evaluate(() => localStorage.getItem("raftarium-course"))) ?? "", /two-votes=/);
 });

@@ -1,4 +1,4 @@
-// Checks the layout of the parts that only an attack has: its panel, and the cards of its decision.
+// Checks the layout of the parts that only an attack has: its caption and buttons, and the cards of its decision.
 
 import { painted } from "./picture.mjs";
 
@@ -9,7 +9,7 @@ import { painted } from "./picture.mjs";
  */
 export function unreadable(panel) {
   const found = [];
-  const text = /** @type {HTMLElement} */ (panel.querySelector(".text"));
+  const text = /** @type {HTMLElement} */ (panel.querySelector("#beat-text"));
   if (text.scrollHeight > text.clientHeight + 1) found.push(`cut off: ${text.innerText}`);
 
   for (const element of panel.querySelectorAll("*")) {
@@ -27,7 +27,7 @@ export function unreadable(panel) {
  * @param {Element} picture
  */
 function strays(picture) {
-  const leaves = [...picture.querySelectorAll("h2, b, small, svg, .cell, .legend, .said, .part, .weight > span")];
+  const leaves = [...picture.querySelectorAll("h2, b, small, svg, .said, .part, .weight > span")];
   const outside = (/** @type {Element} */ leaf) => {
     const box = leaf.getBoundingClientRect();
     const card = (leaf.closest(".decision-card") ?? picture).getBoundingClientRect();

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { unreadable } from "./attack_layout.mjs";
+import { hidden } from "./fit.mjs";
 import { sharedVisit } from "./harness.mjs";
 import { resize } from "./layout.mjs";
 import { meet } from "./person.mjs";
@@ -16,30 +17,14 @@ const SMALLEST = { width: 360, height: 553 };
 
 const panelOf = (page) => page.getByRole("region", { name: "Attack", exact: true });
 
-test("the first attack shows its whole task, and offers the tour", async (t) => {
+test("the first attack shows its whole task, the servers and their logs", async (t) => {
   const { page } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
   await panelOf(page).waitFor();
   for (const size of PHONES) {
     await resize(page, `${size.width}×${size.height}`);
     assert.deepEqual(await panelOf(page).evaluate(unreadable), [], `${size.width}×${size.height}`);
-    assert.ok(await page.getByRole("link", { name: "Take the tour" }).isVisible());
-
-    const [verdict, ring] = [await page.locator(".verdict").boundingBox(), await page.locator(".stage").boundingBox()];
-    assert.ok(verdict.y + verdict.height <= ring.y, "the receipt stays above the servers");
+    assert.deepEqual(await hidden(page, { also: [".is-receipt"] }), [], `${size.width}×${size.height}`);
   }
-});
-
-test("a short phone shows either the servers or their logs", async (t) => {
-  const { page, person } = await meet(visit, t, "#attack=4", { size: SMALLEST });
-  const [ring, logs] = [page.locator(".ring"), page.locator(".ledger")];
-
-  await person.button("Show writes").tap();
-  await logs.waitFor();
-  assert.ok(await ring.isHidden());
-
-  await person.button("Show servers").tap();
-  await ring.waitFor();
-  assert.ok(await logs.isHidden());
 });
 
 test("the choice of servers closes in an attack that lacks its tool", async (t) => {

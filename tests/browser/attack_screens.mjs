@@ -15,12 +15,12 @@ const upTo = (/** @type {string} */ words) => async (/** @type {Person} */ { pag
   for (let steps = 0; steps < 16 && (await goal.count()) === 0; steps++) await page.keyboard.press("ArrowRight");
   await goal.waitFor();
 };
-const STAGES = { torn: "It lied, after", decision: "What the rule checks", held: "The promise holds." };
+const STAGES = { torn: "It lied, after", decision: "What the rule checks", held: "the promise holds." };
 
 /** Stops the clock, unless the level waits for a first move. @param {Person} person */
 async function pause(person) {
-  const button = person.page.locator(".attack .pause");
-  if ((await button.innerText()) === "Pause") await button.click();
+  const button = person.page.locator(".attacking .play");
+  if ((await button.getAttribute("aria-label")) === "Pause") await button.click();
 }
 
 /** @type {Record<string, Screen>} */
@@ -40,7 +40,7 @@ const LEVELS = Object.fromEntries(
 
 /** @param {Person} person */
 const ending = async (person) => {
-  await person.button("I give up").click();
+  await person.button("See all rules").click();
   await person.page.waitForURL(/#rules$/);
 };
 

@@ -28,13 +28,13 @@ const LEAST = { type: 11, disc: 28, crowded: 20, box: 14 };
 /**
  * Returns a line for each hidden server or entry, and for each button below the picture that can't be reached.
  *
- * It checks the servers of all rings, the name of each log, and each entry that is drawn in a log or a ledger. With
+ * It checks the servers of all rings, the name of each log, and each entry that is drawn in a log. With
  * `entries`, logs may scroll: then only these entries and those that the text names must be visible, and a log whose
  * beginning is out of sight must say so.
  *
  * @example
  * assert.deepEqual(await hidden(page), []);
- * assert.deepEqual(await hidden(page, { entries: ["S1/2"], also: [".slip"] }), []);
+ * assert.deepEqual(await hidden(page, { entries: ["S1/2"], also: [".is-receipt"] }), []);
  *
  * @param {import("playwright-core").Page} page
  * @param {{entries?: string[], also?: string[]}} [wanted] `also` has selectors of more elements that must be visible.
@@ -150,9 +150,7 @@ async function measure({ entries, also, least }) {
     if (log.scrollLeft > 1 && !hasMark) report("the beginning of the logs", "is cut off");
   }
 
-  // A short phone shows the ledger only in the place of the ring, when the reader asks for it.
-  const isSwappedOut = rings.length > 0 && document.querySelector(".swap")?.checkVisibility();
-  for (const selector of [...(isSwappedOut ? [] : [".ledger .cell"]), ".tickets tbody th", ".data dd"]) {
+  for (const selector of [".tickets tbody th", ".data dd"]) {
     for (const element of all(selector)) report(`${selector} “${element.textContent}”`, flaw(element, least.type));
   }
   for (const selector of also) {
@@ -162,7 +160,7 @@ async function measure({ entries, also, least }) {
   }
 
   // The text may scroll to a button, but the page must stay in its place.
-  for (const button of all(":is(.beat, .player) :is(button, input)").filter((button) => button.checkVisibility())) {
+  for (const button of all(".player :is(button, input)").filter((button) => button.checkVisibility())) {
     const scroller = clipper(button, button.getBoundingClientRect());
     const before = scroller?.scrollTop ?? 0;
     if (scroller && /auto|scroll/.test(getComputedStyle(scroller).overflowY)) {

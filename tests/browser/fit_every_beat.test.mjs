@@ -56,32 +56,21 @@ async function* screensOfAttack({ page, person }, { number, title, file }) {
   await page.getByText(title, { exact: true }).first().waitFor({ state: "attached" });
   yield;
 
-  const hint = person.button("Hint", { disabled: false });
-  while ((await hint.count()) > 0) yield hint.press("Enter");
+  const { hints, solution } = await (await fetch(`${visit.url}attacks/${file}`)).json();
+  for (const _ of hints) yield person.button("Hint").press("Enter");
 
-  const { solution } = await (await fetch(`${visit.url}attacks/${file}`)).json();
   if (!solution) return;
   yield person.button("Show me").press("Enter");
 
-  for (let steps = 0; (await page.locator(".attack").getByText("See all rules of Raft").count()) === 0; steps++) {
+  for (let steps = 0; (await person.button("See all rules").count()) === 0; steps++) {
     assert.ok(steps < STEPS_MAX, `attack ${number} never ends`);
     yield page.keyboard.press("ArrowRight");
   }
 }
 
-/** Returns the flaws of an attack's screen. On a short phone, it looks at both the servers and the logs. */
 async function flawsOfAttack(page) {
-  const look = async () => [...(await hidden(page)), ...(await faults(page))];
   const panel = page.getByRole("region", { name: "Attack", exact: true });
-  const flaws = [...(await look()), ...(await flawsOfDecision(page)), ...(await panel.evaluate(unreadable))];
-
-  const swap = page.locator(".swap");
-  if (await swap.isVisible()) {
-    await swap.dispatchEvent("click");
-    flaws.push(...(await look()));
-    await swap.dispatchEvent("click");
-  }
-  return flaws;
+  return [...(await hidden(page)), ...(await faults(page)), ...(await flawsOfDecision(page)), ...(await panel.evaluate(unreadable))];
 }
 
 for (const size of WALKED_WINDOWS) {
@@ -102,18 +91,20 @@ for (const size of WALKED_WINDOWS) {
   });
 }
 
-test("every attack fits 200 % zoom, at its start and with all hints", async (t) => {
+test("every attack fits 200 % zoom, at its start and with each hint", async (t) => {
   const { page, person } = await meet(visit, t, "#seed=42&at=1", { size: SIZES["200 % zoom"], ...STILL });
   const { scenarios } = await (await fetch(`${visit.url}attacks/index.json`)).json();
   const found = [];
-  for (const { number, title } of scenarios) {
+  for (const { number, title, file } of scenarios) {
     await go(page, `#attack=${number}`);
     await page.getByText(title, { exact: true }).first().waitFor({ state: "attached" });
     found.push(...(await hidden(page)).map((flaw) => `attack ${number}: ${flaw}`));
 
-    const hint = person.button("Hint", { disabled: false });
-    while ((await hint.count()) > 0) await hint.press("Enter");
-    found.push(...(await hidden(page)).map((flaw) => `attack ${number} with hints: ${flaw}`));
+    const { hints } = await (await fetch(`${visit.url}attacks/${file}`)).json();
+    for (const _ of hints) {
+      await person.button("Hint").press("Enter");
+      found.push(...(await hidden(page)).map((flaw) => `attack ${number} with a hint: ${flaw}`));
+    }
   }
   assert.ok(found.length === 0, found.join("\n"));
 });

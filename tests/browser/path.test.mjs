@@ -123,9 +123,9 @@ test("a message shows its fields, the rule that decides, and the way of its repl
 
 test("the keyboard continues at the text when the buttons of an attack change", async (t) => {
   const { page, person } = await meet(visit, t, "#attack=1");
-  await person.button("Hint").waitFor();
-  await page.keyboard.press("1");
-  await person.button(/^Heal the network, then/).press("Enter");
+  await person.button("Cut").press("Enter");
+  await page.getByRole("group", { name: "Servers to cut off" }).getByRole("button", { name: "S1" }).press("Enter");
+  await person.button("Cut off").press("Enter");
   await page.locator("#beat-text:focus").waitFor();
 });
 

@@ -75,7 +75,6 @@ export class Person {
     this.history = page.getByRole("region", { name: "History" });
     this.slider = page.getByRole("slider", { name: "Moment" });
     this.alert = page.getByRole("alert");
-    // Attacks have this button in the ring.
     this.heal = page.getByRole("button", { name: "Heal", exact: true }).last();
     this.status = page.getByRole("region", { name: "Status" }).getByRole("button").first();
   }

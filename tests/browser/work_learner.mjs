@@ -73,7 +73,7 @@ export class Learner extends Person {
     await this.button(/^Cut/).click();
     const picker = this.page.getByRole("group", { name: "Servers to cut off" });
     await picker.getByRole("button", { name: "S1" }).click();
-    await picker.getByRole("button", { name: "Cut", exact: true }).click();
+    await picker.getByRole("button", { name: "Cut off" }).click();
     await this.sees("Paused: the attack has worked");
   }
 

@@ -13,7 +13,7 @@ use yew::prelude::*;
 use crate::common::library::shelf::Cards;
 use crate::facts::glossary::Glossary;
 use crate::facts::questions::Questions;
-use crate::learn::attack::{attack_panel, clusters};
+use crate::learn::attack;
 
 use crate::state::address::{self, Address, Asked};
 use crate::state::learn::tour::{self, LESSON, PLAN};
@@ -150,13 +150,13 @@ fn ShownAttack(Props { state }: &Props) -> Html {
     html! {
         <ContextProvider<Dispatch> context={Dispatch::noop()}>
             <ContextProvider<Instant> context={state.playback.now}>
-                { clusters(state, attack) }{ attack_panel(state, attack) }
+                { attack::page(state, attack) }
             </ContextProvider<Instant>>
         </ContextProvider<Dispatch>>
     }
 }
 
-/// Returns the picture and the panel of the displayed attack.
+/// Returns the main part of the displayed attack.
 pub(crate) fn attack_as_html(state: &Rc<State>) -> String {
     set_latest(state);
     let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");

@@ -187,7 +187,7 @@ fn wait_for_receipt(timeline: &mut Timeline) -> Result<(), LevelError> {
     let limit = timeline.now() + FIRST_WRITE;
     while receipt(&timeline.view()).is_none() {
         if timeline.now() >= limit {
-            return Err(wrong("no client gets a write confirmed within 5 seconds after the steps"));
+            return Err(wrong("no client gets a write saved within 5 seconds after the steps"));
         }
         timeline.seek(timeline.now() + STEP);
     }

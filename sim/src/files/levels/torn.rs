@@ -152,10 +152,7 @@ pub(super) fn disagreement(view: &View) -> Option<(LogIndex, String)> {
                 Some((mine.0.index, mine.1.clone(), theirs.1.clone()))
             };
             let (index, mine, theirs) = first.iter().find_map(differs)?;
-            Some((
-                index,
-                format!("{one} has {mine} where {other} has {theirs}. Both say that their write is confirmed."),
-            ))
+            Some((index, format!("{one} has {mine} where {other} has {theirs}. Both say that their write is saved.")))
         })
     })
 }
@@ -178,13 +175,13 @@ fn broken(view: &View) -> Option<Torn> {
     let names = list(&servers);
     let says = match found.rule {
         Rule::ElectionSafety => {
-            format!("{names} were both elected in the same term. Each of them confirms other writes.")
+            format!("{names} were both elected in the same term. Each of them commits other writes.")
         }
         Rule::StateMachineSafety | Rule::EqualStates if servers.len() == 1 => {
-            format!("{names} has replaced a confirmed write with another one, after a restart.")
+            format!("{names} has replaced a saved write with another one, after a restart.")
         }
         Rule::StateMachineSafety | Rule::EqualStates => disagreement(view)
-            .map_or_else(|| format!("{names} have confirmed different writes in the same place."), |found| found.1),
+            .map_or_else(|| format!("{names} have committed different writes in the same place."), |found| found.1),
         Rule::ExactlyOnce => {
             "The client got no answer, and sent its request again. The servers have carried it out twice.".to_string()
         }

@@ -61,8 +61,8 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
     if let Some(editor) = state.whiteboard() {
         return on_whiteboard(event, focus, editor.draft.step).map(Action::from);
     }
-    if let Some(attack) = state.place.attack() {
-        return in_attack(&event.key(), focus, attack);
+    if state.place.attack().is_some() {
+        return in_attack(&event.key(), focus);
     }
     // Ctrl D and Ctrl 1, for example, belong to the browser.
     if state.has_simple_picture() && (event.ctrl_key() || event.meta_key()) {

@@ -63,7 +63,7 @@ use crate::lab::tools::tickets::Tickets;
 use crate::lab::views::views;
 use crate::lab::whiteboard::WhiteboardView;
 use crate::lab::whiteboard::copy::CopyAnswer;
-use crate::learn::attack::{attack_bar, attack_panel, clusters};
+use crate::learn::attack::{self, attack_bar};
 use crate::learn::lecture;
 use crate::learn::lecture::editor::Teach;
 use crate::learn::lesson::Stage;
@@ -71,7 +71,6 @@ use crate::learn::lesson::bar::{LessonBar, task_header};
 use crate::learn::lesson::result::ExamResult;
 use crate::learn::lesson::task::TaskBar;
 use crate::learn::tour;
-use crate::state::learn::attack::Attack;
 use crate::state::learn::questions::Answered;
 use crate::state::{
     Dialog, Dispatch, News, PanelAction, PlaybackAction, Pointed, Settings, State, Table, Viewpoint, VisitorAction,
@@ -131,7 +130,9 @@ pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
                 { tour::page(state) }
             } else if let Some(editor) = state.whiteboard() {
                 <WhiteboardView editor={Rc::clone(editor)} notice={state.notice.clone()} />
-            } else if !is_lab && state.place.attack().is_none() {
+            } else if let Some(attack) = state.place.attack() {
+                <key="attack">{ above_main(&dispatch, state) }{ attack::page(state, attack) }</>
+            } else if !is_lab {
                 // Without a key, Yew would keep the parts of the lab that draw nothing. They still point at the lab's
                 // `main` when the new header looks for its place.
                 <key="lesson">
@@ -146,10 +147,7 @@ pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
             } else {
                 <key="lab">
                     { above_main(&dispatch, state) }
-                    if let Some(attack) = state.place.attack() {
-                        <main class={classes(state)} data-now={now}>{ clusters(state, attack) }</main>
-                        { attack_panel(state, attack) }
-                    } else if let Some(told) = &*told {
+                    if let Some(told) = &*told {
                         <main class={classes(state)} data-now={now}>
                             <Story ..told.clone() />
                             if state.run.other.is_some() {
@@ -261,7 +259,7 @@ fn header(dispatch: &Dispatch, state: &State) -> Html {
     }
 }
 
-/// Returns the classes of the main part of the lab or of an attack.
+/// Returns the classes of the main part of the lab.
 fn classes(state: &State) -> Classes {
     let is_lab = !state.has_simple_picture();
     let flags = [
@@ -275,7 +273,7 @@ fn classes(state: &State) -> Classes {
         ("awaiting", state.opening.awaits_build()),
     ];
     let set = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
-    classes!("places", set.collect::<Classes>(), state.place.attack().map(Attack::class))
+    classes!("places", set.collect::<Classes>())
 }
 
 fn dialog(state: &State, open: Dialog) -> Html {

@@ -14,10 +14,10 @@ use crate::widgets::geometry::{Point, px};
 
 /// Returns the canvas that was last rendered, at the moment `now`.
 pub(super) fn of_last_canvas(now: Instant) -> String {
-    let Props { ring, view, messages, longest, moments, tags } = &RENDERED.take().expect("the page has a canvas");
+    let Props { ring, view, messages, longest, moments } = &RENDERED.take().expect("the page has a canvas");
     let palette = Palette::of_classes();
     let sketch = Sketch::default();
-    paint(&sketch, &palette, &Picture { ring, view, now, messages, longest: *longest, moments, tags });
+    paint(&sketch, &palette, &Picture { ring, view, now, messages, longest: *longest, moments });
 
     let (width, height) = (px(ring.plan.size.width), px(ring.plan.size.height));
     let figures = sketch.figures.take();

@@ -21,7 +21,7 @@ use crate::facts::traffic::{is_quiet, is_refused_connection, server_at};
 use crate::picture::primer::Primer;
 use crate::picture::ring::moment::{Moment, moments};
 use crate::picture::ring::speech::{Cargo, command};
-use crate::picture::ring::{ClusterPicture, Input, Line, Scene, Setting};
+use crate::picture::ring::{ClusterPicture, Input, Scene, Setting};
 use crate::state::learn::lesson::{Learning, Taught, Turn};
 use crate::state::learn::tour::Tour;
 use crate::state::{
@@ -42,8 +42,6 @@ pub(crate) struct Props {
     pub(crate) is_playing: bool,
     /// The servers that break a rule on purpose.
     pub(crate) mistaken: Rc<Vec<Mistaken>>,
-    #[prop_or_default]
-    pub(crate) line: Line,
     /// Whether a hand shows how to cut S1 off.
     #[prop_or_default]
     pub(crate) has_hand: bool,
@@ -71,7 +69,6 @@ pub(crate) fn Cluster(props: &Props) -> Html {
 fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
     let setting = match page.place.lesson() {
         Some(taught) if taught.tour().is_some() => Setting::Tour,
-        _ if page.place.attack().is_some() => Setting::Attack,
         _ if page.has_simple_picture() => Setting::Lesson,
         _ => Setting::Lab,
     };
@@ -88,8 +85,7 @@ fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
         setting,
         ease: props.ease,
         is_playing: props.is_playing,
-        line: props.line,
-        tells_majority: setting != Setting::Attack && !page.place.lesson().is_some_and(asks_later),
+        tells_majority: !page.place.lesson().is_some_and(asks_later),
         marked: marked(page),
         selection: props.selection,
         pointed: props.pointed,
@@ -201,7 +197,6 @@ fn action(input: Input, state: &State) -> Action {
         Input::Point(pointed) => PanelAction::Point(pointed).into(),
         Input::CutOrHeal(a, b) => RunAction::CutOrHeal(a, b).into(),
         Input::AskAs(client) => PanelAction::AskAs(client).into(),
-        Input::Heal => RunAction::Do(Command::HealAll).into(),
         Input::Partition(groups) if tour.is_some_and(|tour| tour.asks_for_cut(&groups)) => {
             PlaceAction::Learn(Turn::Answer(0)).into()
         }

@@ -2,6 +2,8 @@
 //!
 //! The checks look at the data that the ring, the logs and the meter draw, and compare it with the trace.
 
+mod attacks;
+
 use std::collections::BTreeSet;
 use std::time::Duration;
 

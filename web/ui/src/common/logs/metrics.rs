@@ -69,19 +69,19 @@ pub(crate) struct Metrics {
 
 impl Metrics {
     /// Returns the largest sizes with which the logs fit into a frame. If none do, the logs scroll at the smallest.
-    pub(crate) fn of(view: &View, setting: Setting, frame: Size) -> Self {
-        Self::fitting(Demand::of(view), setting, frame)
+    pub(crate) fn of(view: &View, rows: usize, setting: Setting, frame: Size) -> Self {
+        Self::fitting(Demand::of(view, rows), setting, frame)
     }
 
     fn fitting(demand: Demand, setting: Setting, frame: Size) -> Self {
-        let servers = demand.servers as f64;
-        let has_legend = setting == Setting::Lab && frame.height - LEGEND >= HEAD * TYPE_MIN + servers * TWO_LINES;
+        let rows = demand.rows as f64;
+        let has_legend = setting == Setting::Lab && frame.height - LEGEND >= HEAD * TYPE_MIN + rows * TWO_LINES;
         let height = frame.height - if has_legend { LEGEND } else { 0.0 };
 
         // The height decides, so that a card beside short logs doesn't move the cell that has opened it.
         let largest = within((frame.width / 15.0).min(frame.height / 22.0), LARGEST_MIN, LARGEST_MAX).floor();
-        let is_flat = (height - HEAD * TYPE_MIN) / servers < TWO_LINES;
-        let tallest = height / (HEAD + servers * if is_flat { 1.9 } else { ROW_MIN });
+        let is_flat = (height - HEAD * TYPE_MIN) / rows < TWO_LINES;
+        let tallest = height / (HEAD + rows * if is_flat { 1.9 } else { ROW_MIN });
 
         let columns = demand.last + if setting == Setting::Lab { 0.0 } else { 1.0 };
         let mut metrics = Self { column: 0.0, row: 0.0, head: 0.0, side: 0.0, text: 0.0, has_words: true, has_legend };
@@ -89,7 +89,7 @@ impl Metrics {
             let text = (largest * step).min(tallest).max(TYPE_MIN).floor();
             let (head, side) = ((text * HEAD).ceil(), (text * NAMES).ceil());
             let highest = if is_flat { TWO_LINES - 1.0 } else { text * ROW_MAX };
-            let row = within((height - head) / servers, if is_flat { ONE_LINE } else { TWO_LINES }, highest).floor();
+            let row = within((height - head) / rows, if is_flat { ONE_LINE } else { TWO_LINES }, highest).floor();
 
             // In one line, the term stands before the words. Only the largest cells are wider than their words.
             let before = if is_flat { 1.8 } else { 0.0 };
@@ -161,7 +161,7 @@ impl Metrics {
 /// The facts about the logs that decide the sizes.
 #[derive(Clone, Copy, Debug)]
 struct Demand {
-    servers: usize,
+    rows: usize,
     /// The last index of the longest log.
     last: f64,
     /// The length of the longest entry that a column may widen for.
@@ -173,13 +173,13 @@ struct Demand {
 }
 
 impl Demand {
-    fn of(view: &View) -> Self {
+    fn of(view: &View, rows: usize) -> Self {
         /// Wider columns for one long value would shrink all other entries.
         const LETTERS_MAX: usize = 10;
 
         let entries = || view.servers.iter().flat_map(|server| &server.log);
         Self {
-            servers: view.servers.len(),
+            rows,
             last: last_index(view) as f64,
             letters: entries().map(length).max().unwrap_or(0).min(LETTERS_MAX) as f64,
             usual_letters: entries().map(length).sum::<usize>().div_ceil(entries().count().max(1)) as f64,
@@ -216,7 +216,7 @@ mod tests {
     const LAPTOP: Size = Size { width: 620.0, height: 430.0 };
 
     fn demand(servers: usize, last: u8) -> Demand {
-        Demand { servers, last: f64::from(last), letters: 3.0, usual_letters: 3.0, is_bare: false }
+        Demand { rows: servers, last: f64::from(last), letters: 3.0, usual_letters: 3.0, is_bare: false }
     }
 
     fn in_lab(servers: usize, last: u8, frame: Size) -> Metrics {

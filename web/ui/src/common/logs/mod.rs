@@ -1,4 +1,4 @@
-//! The logs of the running cluster, in the lab, in comparisons, in lessons and in the tour.
+//! The logs of the running cluster, in the lab, in comparisons, in lessons, in attacks and in the tour.
 //!
 //! [`Log`] reads the state and finds the [`marks`] of the moment. [`panel`] scrolls and takes input, with the sizes of
 //! [`metrics`]. [`scene`] describes the visible part as a picture, which `picture::logs` draws. [`saved`] gives the
@@ -26,6 +26,7 @@ use crate::facts::overwritten::Overwritten;
 use crate::facts::progress::EXAM;
 use crate::picture::primer::Concept;
 use crate::picture::use_side;
+use crate::state::learn::attack::ledger::Ledger;
 use crate::state::learn::lesson::Learning;
 use crate::state::learn::lesson::named_variables;
 use crate::state::{Selection, Side, State, latest};
@@ -42,6 +43,9 @@ pub(crate) struct Props {
     /// Two beats of a lesson can show the same view with different pins, so a new beat must draw the logs again.
     #[prop_or_default]
     pub(crate) learning: Option<Rc<Learning>>,
+    /// The saved writes and the marks of an attack.
+    #[prop_or_default]
+    pub(crate) ledger: Option<Rc<Ledger>>,
 }
 
 /// The panel with the logs of all servers.
@@ -66,6 +70,7 @@ pub(crate) fn Log(props: &Props) -> Html {
             selection={props.selection}
             gone={Rc::clone(&props.gone)}
             beat={lesson.and_then(|lesson| lesson.shown().cloned())}
+            ledger={props.ledger.clone()}
             {marks}
             {setting}
             {detail}
@@ -83,7 +88,7 @@ fn detail(state: &State) -> Option<Detail> {
     Some(match state.place.lesson() {
         Some(lesson) if lesson.is_test() => Detail::Exam,
         Some(_) => Detail::Lesson(named_variables(state)),
-        None if state.lesson_task().is_some() => Detail::Lesson(Vec::new()),
+        None if state.has_simple_picture() => Detail::Lesson(Vec::new()),
         None => Detail::Lab,
     })
 }
@@ -93,7 +98,8 @@ fn detail(state: &State) -> Option<Detail> {
 pub(crate) fn drawn(state: &State) -> Option<raftarium_sim::notation::Picture> {
     let (view, detail) = (&state.run.view, detail(state).filter(|_| state.place.has_logs())?);
     let marks = Marks::with_fates(state, Fates::default());
-    let scene = scene::Scene { view, marks: &marks, detail: &detail, gone: &[], selection: state.selection() };
+    let scene =
+        scene::Scene { view, marks: &marks, detail: &detail, gone: &[], ledger: None, selection: state.selection() };
 
     let columns = 1..=crate::picture::logs::cluster::last_index(view);
     Some(scene.picture(&window::Window { columns, rows: 0..view.servers.len() }))

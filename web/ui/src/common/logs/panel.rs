@@ -24,6 +24,7 @@ use crate::picture::logs::{Excerpt, KeyPress, LogTable, Spot, legend};
 use crate::picture::primer::{Concept, Primer};
 use crate::picture::use_side;
 use crate::picture::words::Word;
+use crate::state::learn::attack::ledger::Ledger;
 use crate::state::{Entry, PanelAction, Selection, Side, use_dispatch};
 use crate::widgets::geometry::Size;
 
@@ -42,6 +43,7 @@ pub(super) struct Props {
     pub(super) detail: Detail,
     /// The displayed part of a lesson.
     pub(super) beat: Option<Beat>,
+    pub(super) ledger: Option<Rc<Ledger>>,
 }
 
 #[component]
@@ -56,8 +58,10 @@ pub(super) fn Panel(props: &Props) -> Html {
 
     let view = &props.view;
     let setting = props.setting;
-    let metrics = Metrics::of(view, setting, outer);
-    let has_bar = metrics.head + view.servers.len() as f64 * metrics.row > outer.height + 1.0;
+    let ledger = props.ledger.as_deref();
+    let rows = view.servers.len() + usize::from(ledger.is_some());
+    let metrics = Metrics::of(view, rows, setting, outer);
+    let has_bar = metrics.head + rows as f64 * metrics.row > outer.height + 1.0;
     let size = Size { width: outer.width - if has_bar { SCROLL_BAR } else { 0.0 }, ..outer };
     let selected = match props.selection {
         Selection::Entry(entry) => Some(entry),
@@ -68,6 +72,7 @@ pub(super) fn Panel(props: &Props) -> Html {
     // Each beat finds its own entries, wherever the reader has scrolled before.
     let beat = if last > fitting { props.beat.as_ref() } else { None };
     let subject = beat.and_then(|beat| first_in_question(beat, view, fitting));
+    let subject = subject.or_else(|| Some(ledger?.subject?.0));
     use_memo(beat.map(|beat| (beat.from, subject, fitting)), |_| scroll.borrow_mut().follow());
     let extent = Extent { fitting, last, selected: selected.map(|entry| entry.index.0).or(subject) };
     scroll.borrow_mut().fit(extent);
@@ -77,8 +82,14 @@ pub(super) fn Panel(props: &Props) -> Html {
     let excerpt =
         Excerpt { rows_above: drawn.rows.start, rows_below: view.servers.len() - drawn.rows.end, last_index: last };
 
-    let scene =
-        Scene { view, marks: &props.marks, detail: &props.detail, gone: &props.gone, selection: props.selection };
+    let scene = Scene {
+        view,
+        marks: &props.marks,
+        detail: &props.detail,
+        gone: &props.gone,
+        ledger,
+        selection: props.selection,
+    };
     let mut picture = scene.picture(&drawn);
     fit_row_ends(&mut picture, &view.servers[drawn.rows], metrics, hidden, size.width);
 
@@ -90,6 +101,9 @@ pub(super) fn Panel(props: &Props) -> Html {
     let name = |english: &str| if is_tour { primer.words.text(Word::Logs) } else { english }.to_owned();
     if !is_tour {
         add_buttons(&mut picture, *current);
+    }
+    if let Some(ledger) = ledger {
+        picture.rows.insert(0, ledger.saved_row(&picture.columns));
     }
 
     // Even reading the position costs the browser a new layout, so this happens only after a change.
@@ -186,7 +200,7 @@ pub(super) fn Panel(props: &Props) -> Html {
         <section
             class={classes!("panel", "log", side.class())}
             id={side.id("log")}
-            style={format!("--logs:{}", view.servers.len())}
+            style={format!("--logs:{rows}")}
             aria-labelledby={side.id("log-title")}
         >
             <h2 class={(side == Side::Only).then_some("unseen")} id={side.id("log-title")}>{ side.title(&name("Log")) }</h2>

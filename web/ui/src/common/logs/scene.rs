@@ -14,6 +14,7 @@ use crate::picture::primer::{Concept, Primer};
 use crate::picture::ring::layout::FEW;
 use crate::picture::ring::moment::BUSY_COMMITS;
 use crate::picture::words::Word;
+use crate::state::learn::attack::ledger::Ledger;
 use crate::state::{Entry, Selection};
 
 /// How much a picture tells.
@@ -35,6 +36,7 @@ pub(super) struct Scene<'a> {
     pub(super) detail: &'a Detail,
     /// The entries that were just deleted.
     pub(super) gone: &'a [Overwritten],
+    pub(super) ledger: Option<&'a Ledger>,
     pub(super) selection: Selection,
 }
 
@@ -61,6 +63,9 @@ impl Scene<'_> {
         row.owner = Some(Owner { term: server.term, role: server.role });
         for cell in &mut row.cells {
             self.mark(server, cell);
+            if let Some(ledger) = self.ledger {
+                ledger.mark(server.id, cell);
+            }
         }
 
         // The remark follows the last cell that shows something.
@@ -77,6 +82,7 @@ impl Scene<'_> {
             Detail::Lesson(variables) => {
                 row.shows_applied = variables.contains(&Variable::LastApplied);
                 row.pins = self.pins_of_lesson(server, variables);
+                row.remark = self.ledger.and_then(|ledger| ledger.remark(server.id));
             }
             Detail::Tour(primer) => reduce_for_tour(&mut row, server, primer),
             Detail::Exam => cluster::conceal_progress(&mut row),
@@ -177,7 +183,7 @@ mod tests {
     /// Returns the picture of the lab, with the leader selected.
     fn picture(view: &View) -> Picture {
         let selection = Selection::Server(names::leader(view).expect("a leader after a second").id);
-        let scene = Scene { view, marks: &Marks::default(), detail: &Detail::Lab, gone: &[], selection };
+        let scene = Scene { view, marks: &Marks::default(), detail: &Detail::Lab, gone: &[], ledger: None, selection };
         scene.picture(&Window { columns: 1..=10, rows: 0..view.servers.len() })
     }
 
@@ -227,7 +233,8 @@ mod tests {
         {
             let detail = Detail::Tour(Primer { introduced: [concept].into_iter().collect(), ..Primer::default() });
             let marks = &Marks::default();
-            let scene = Scene { view: &view, marks, detail: &detail, gone: &[], selection: Selection::Nothing };
+            let scene =
+                Scene { view: &view, marks, detail: &detail, gone: &[], ledger: None, selection: Selection::Nothing };
 
             let rows = scene.picture(&Window { columns: 1..=1, rows: 0..3 }).rows;
             assert_eq!(rows[0].cells[0].tile.as_ref().map(|tile| tile.commitment), Some(expected));

@@ -3,16 +3,15 @@
 use raftarium_sim::core::NodeId;
 use raftarium_sim::levels::Move;
 
-use crate::browser::shape::shape;
 use crate::picture::steps::StepKey;
-use crate::state::learn::attack::{Attack, AttackAction, Stage};
+use crate::state::learn::attack::AttackAction;
 use crate::state::{Action, PanelAction, PlaceAction, PlaybackAction, Selection};
 use crate::widgets::key_focus::Focus;
 
 /// Returns the action for a key during an attack.
-pub(crate) fn in_attack(key: &str, focus: Focus, attack: &Attack) -> Option<Action> {
+pub(crate) fn in_attack(key: &str, focus: Focus) -> Option<Action> {
     if let Some(step) = StepKey::of(key, focus) {
-        return Some(PlaceAction::Attack(step_action(step, attack)).into());
+        return Some(PlaceAction::Attack(step_action(step)).into());
     }
 
     let action = match key {
@@ -28,12 +27,9 @@ pub(crate) fn in_attack(key: &str, focus: Focus, attack: &Attack) -> Option<Acti
     Some(PlaceAction::Attack(action).into())
 }
 
-/// In an open attack, Next would give the solution away. Only a presenter wants that, so everyone else skips a wait.
-fn step_action(step: StepKey, attack: &Attack) -> AttackAction {
+const fn step_action(step: StepKey) -> AttackAction {
     match step {
         StepKey::Back | StepKey::ClickerBack => AttackAction::Back,
-        StepKey::ClickerNext if shape().is_for_others() => AttackAction::Next,
-        StepKey::Next | StepKey::ClickerNext if attack.stage == Stage::Open => AttackAction::Skip,
         StepKey::Next | StepKey::ClickerNext => AttackAction::Next,
     }
 }

@@ -1,52 +1,40 @@
-//! "Make it lie": the receipt of a client, and the tools to make the cluster lose the confirmed write.
+//! "Make it lie": an attack in the [`Player`] of the course.
 //!
-//! The page has a picture and a panel, and the [`Stage`] chooses the content of both. `tools` fills the panel of an
-//! open attack, and `outcome` that of all later stages. `evidence` draws the receipt and the logs.
+//! The [`Stage`] of the attack chooses the `caption`, the `buttons` and the picture. The picture has the ring and the
+//! logs of the lessons, except that the card of a `decision` takes the place of the ring. `tools` fills the tray while
+//! the attack is open.
 
+mod buttons;
+mod caption;
 mod decision;
-mod evidence;
 pub(crate) mod keys;
-mod outcome;
-mod panel;
 mod picker;
-mod swap;
 mod tools;
 
 use std::rc::Rc;
 
-use raftarium_sim::View;
-use raftarium_sim::core::Role;
 use yew::prelude::*;
 
+use self::tools::Tools;
+use crate::browser::focus::recover;
 use crate::common::cluster::Cluster;
 use crate::common::header::{Tab, places};
+use crate::common::logs::Log;
 use crate::common::share::share;
 use crate::facts::progress::LESSONS;
-use crate::learn::attack::evidence::Evidence;
-use crate::learn::attack::panel::AttackPanel;
-use crate::learn::attack::swap::Swap;
-use crate::picture::ring::Line;
-use crate::state::learn::attack::{Attack, Stage, Topic};
-use crate::state::{Dispatch, Pointed, Selection, State};
+use crate::learn::player::{Player, pictures};
+use crate::picture::stage::CAPTION;
+use crate::picture::words::Words;
+use crate::state::learn::attack::ledger::Ledger;
+use crate::state::learn::attack::{Attack, Stage};
+use crate::state::{Dispatch, Pointed, Selection, State, use_dispatch};
 use crate::widgets::drop::drop_down;
-
-/// Returns the text and the buttons of an attack.
-pub(crate) fn attack_panel(state: &State, attack: &Attack) -> Html {
-    html! {
-        <AttackPanel
-            attack={attack.clone()}
-            view={Rc::clone(&state.run.view)}
-            playing={state.playback.playing}
-            notice={state.notice.clone()}
-        />
-    }
-}
 
 /// Returns the bar above an attack.
 pub(crate) fn attack_bar(dispatch: &Dispatch, attack: &Attack) -> Html {
     let number = (attack.level.number > 0).then(|| format!("Attack {} of {LESSONS} · ", attack.level.number));
     html! {
-        <header class="bar lesson">
+        <header class="bar lesson teaching">
             { places(dispatch, Tab::Learn) }
             <p class="place">
                 <span><span class="wide-only">{ number }</span><strong>{ &attack.level.title }</strong></span>
@@ -56,47 +44,87 @@ pub(crate) fn attack_bar(dispatch: &Dispatch, attack: &Attack) -> Html {
     }
 }
 
-/// Returns the picture of an attack: the cluster beside its promise and its logs, or one thing in large.
-pub(crate) fn clusters(state: &State, attack: &Attack) -> Html {
-    if let Some(step) = attack.shown_step() {
-        return decision::picture(attack, step);
-    }
+/// Returns the main part of the page.
+pub(crate) fn page(state: &Rc<State>, attack: &Attack) -> Html {
+    html! { <AttackPlayer state={Rc::clone(state)} attack={attack.clone()} /> }
+}
 
-    let line = match attack.topic() {
-        Topic::Votes | Topic::Terms => Line::Term,
-        Topic::Copies => Line::Plain,
-        Topic::Disk | Topic::Requests | Topic::Members => Line::Write,
+#[derive(Properties, PartialEq)]
+struct Props {
+    state: Rc<State>,
+    attack: Attack,
+}
+
+#[component]
+fn AttackPlayer(Props { state, attack }: &Props) -> Html {
+    let dispatch = use_dispatch();
+    let picture = use_picture(state, attack);
+
+    // Each stage has other buttons. If the pressed one has disappeared, the keyboard continues at the caption.
+    use_effect_with((attack.stage, attack.step, attack.is_over, attack.moves.0.len()), |_| recover(CAPTION));
+
+    let is_open = attack.stage == Stage::Open;
+    let tray = if is_open {
+        html! { <Tools attack={attack.clone()} view={Rc::clone(&state.run.view)} /> }
+    } else {
+        buttons::exits(&dispatch, attack)
     };
-    html! {
+    let class = classes!(
+        "attacking",
+        is_open.then_some("open"),
+        attack.has_lied().then_some("lied"),
+        state.playback.playing.then_some("playing"),
+    );
+
+    // The card of a decision has its own count.
+    let meter = if attack.stage == Stage::Decision { None } else { state.run.headline.meter.as_deref().cloned() };
+    let player = Player {
+        name: "Attack".to_owned(),
+        class,
+        now: state.playback.now,
+        caption: caption::caption(state, attack),
+        caption_name: "Text".to_owned(),
+        meter,
+        words: Words::default(),
+        picture,
+        tray,
+        steps: buttons::step_bar(&dispatch, state, attack),
+    };
+    player.html()
+}
+
+/// Returns the ring or the card of a decision, and the logs. The logs may be a few frames old.
+#[hook]
+fn use_picture(state: &State, attack: &Attack) -> Html {
+    let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.run.mistaken());
+    let logs = use_memo(state.panel_version, |_| {
+        let view = Rc::clone(&state.run.view);
+        let ledger = Rc::new(state.run.with_world(|world| Ledger::new(attack, &view, world)));
+        html! { <Log {view} selection={Selection::Nothing} gone={Rc::new(state.overwritten())} ledger={Some(ledger)} /> }
+    });
+
+    pictures(html! {
         <>
-            if attack.stage != Stage::Loss {
+            if let Some(step) = attack.shown_step() {
+                { decision::picture(step) }
+            } else {
                 <Cluster
-                    view={without_pre_vote(&state.run.view)}
+                    view={Rc::clone(&state.run.view)}
                     setup={Rc::clone(&state.run.setup)}
                     selection={Selection::Nothing}
                     pointed={Pointed::Nothing}
                     ease={state.visitor.ease}
                     is_playing={state.playback.playing}
-                    mistaken={Rc::new(Vec::new())}
-                    has_hand={attack.is_first_look()}
-                    {line}
+                    {mistaken}
+                    has_hand={is_first_screen(attack)}
                 />
-                if !attack.is_first_look() {
-                    <Swap />
-                }
             }
-            <Evidence attack={attack.clone()} view={Rc::clone(&state.run.view)} />
+            { Html::clone(&logs) }
         </>
-    }
+    })
 }
 
-/// Shows a pre-candidate as a candidate, because only the last lesson explains the difference.
-fn without_pre_vote(view: &Rc<View>) -> Rc<View> {
-    let mut shown = Rc::clone(view);
-    for (position, server) in view.servers.iter().enumerate() {
-        if server.role == Some(Role::PreCandidate) {
-            Rc::make_mut(&mut shown).servers[position].role = Some(Role::Candidate);
-        }
-    }
-    shown
+/// Whether the first attack of the course waits for its first move. A hand then shows how to draw a cut.
+fn is_first_screen(attack: &Attack) -> bool {
+    attack.level.number == 1 && attack.is_untouched()
 }

@@ -1,12 +1,16 @@
 //! The choice of servers for people who don't draw or click in the picture.
 
+use std::rc::Rc;
+
+use raftarium_sim::View;
 use raftarium_sim::core::NodeId;
 use raftarium_sim::levels::Move;
 use yew::prelude::*;
 
-use crate::learn::attack::panel::Props;
+use super::buttons::ploy;
 use crate::state::learn::attack::AttackAction;
-use crate::state::{Dispatch, PlaceAction};
+use crate::state::{on, use_dispatch};
+use crate::widgets::keyed;
 
 /// The tools that need a server.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -15,51 +19,49 @@ pub(super) enum Tool {
     Crash,
 }
 
-/// Returns the servers to choose from, for people who don't draw or click in the picture.
-pub(super) fn picker(
-    dispatch: &Dispatch,
-    props: &Props,
-    open: Tool,
-    tool: &UseStateHandle<Option<Tool>>,
-    side: &UseStateHandle<Vec<NodeId>>,
-) -> Html {
-    let strike = |what: Move| {
-        let (dispatch, tool, side) = (dispatch.clone(), tool.clone(), side.clone());
-        Callback::from(move |_: MouseEvent| {
-            tool.set(None);
-            side.set(Vec::new());
-            dispatch.emit(PlaceAction::Attack(AttackAction::Strike(what.clone())).into());
-        })
-    };
-    let servers = props.view.servers.iter().map(|server| {
-        let id = server.id;
-        match open {
-            Tool::Crash if server.role.is_none() => Html::default(),
-            Tool::Crash => choice(id, None, strike(Move::Crash(id))),
-            Tool::Cut => {
-                let (side, chosen) = (side.clone(), side.contains(&id));
-                let onclick = Callback::from(move |_: MouseEvent| {
-                    let others = side.iter().copied().filter(|other| *other != id);
-                    side.set(others.chain((!chosen).then_some(id)).collect());
-                });
-                choice(id, Some(chosen.to_string()), onclick)
-            }
+impl Tool {
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Cut => "Cut",
+            Self::Crash => "Crash",
         }
-    });
-    let is_valid = !side.is_empty() && side.len() < props.view.servers.len();
-    let onclick = strike(Move::Cut(side.to_vec()));
-    let (name, verb) = match open {
-        Tool::Cut => ("Servers to cut off", "Cut off"),
-        Tool::Crash => ("Server to crash", "Crash"),
-    };
+    }
+}
 
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) tool: Tool,
+    pub(super) view: Rc<View>,
+}
+
+/// A button for each server. A crash happens at once, and a cut when its side is complete.
+#[component]
+pub(super) fn Picker(Props { tool, view }: &Props) -> Html {
+    let dispatch = use_dispatch();
+    let side = use_state_eq(Vec::<NodeId>::new);
+    let strike = |what: Move| on(&dispatch, ploy(AttackAction::Strike(what)));
+
+    if *tool == Tool::Crash {
+        let running = view.servers.iter().filter(|server| server.role.is_some());
+        let servers = running.map(|server| choice(server.id, None, strike(Move::Crash(server.id))));
+        return html! { <div class="choices picker" role="group" aria-label="Server to crash">{ keyed(servers) }</div> };
+    }
+
+    let servers = view.servers.iter().map(|server| {
+        let (id, side) = (server.id, side.clone());
+        let is_chosen = side.contains(&id);
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let others = side.iter().copied().filter(|other| *other != id);
+            side.set(others.chain((!is_chosen).then_some(id)).collect());
+        });
+        choice(id, Some(is_chosen.to_string()), onclick)
+    });
+    let is_valid = !side.is_empty() && side.len() < view.servers.len();
+    let onclick = is_valid.then(|| strike(Move::Cut(side.to_vec())));
     html! {
-        <div class="picker" role="group" aria-label={name}>
-            <span>{ verb }</span>
-            { crate::widgets::keyed(servers) }
-            if open == Tool::Cut {
-                <button type="button" class="button primary" disabled={!is_valid} {onclick}>{ "Cut" }</button>
-            }
+        <div class="choices picker" role="group" aria-label="Servers to cut off">
+            { keyed(servers) }
+            <button type="button" class="button" aria-disabled={(!is_valid).then_some("true")} {onclick}>{ "Cut off" }</button>
         </div>
     }
 }

@@ -24,8 +24,6 @@ pub(crate) struct Props {
     /// The time of a full arc. See [`Picture::longest`].
     pub(crate) longest: Duration,
     pub(crate) moments: Rc<[Moment]>,
-    /// See [`Picture::tags`].
-    pub(crate) tags: Rc<[Option<String>]>,
 }
 
 #[cfg(test)]
@@ -59,13 +57,12 @@ pub(crate) fn Canvas(props: &Props) -> Html {
     });
 
     use_effect({
-        let (node, Props { ring, view, messages, longest, moments, tags }) = (node.clone(), props.clone());
+        let (node, Props { ring, view, messages, longest, moments }) = (node.clone(), props.clone());
         move || {
             let Some(canvas) = node.cast() else { return };
             let mut palette = palette.borrow_mut();
             let palette = palette.get_or_insert_with(|| Palette::read(&canvas));
-            let picture =
-                Picture { ring: &ring, view: &view, now, messages: &messages, longest, moments: &moments, tags: &tags };
+            let picture = Picture { ring: &ring, view: &view, now, messages: &messages, longest, moments: &moments };
 
             // Even clearing an empty canvas would make the browser compose the whole stage again.
             let empty = is_blank(palette, &picture).then_some(ring.plan.size);

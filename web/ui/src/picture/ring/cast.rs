@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use raftarium_sim::core::{Role, Timer};
-use raftarium_sim::{ServerView, View, levels};
+use raftarium_sim::{ServerView, View};
 
 use crate::picture::primer::{Concept, Primer};
 use crate::picture::ring::client::{self, Client};
@@ -13,7 +13,7 @@ use crate::picture::ring::layout::Ring;
 use crate::picture::ring::region::Region;
 use crate::picture::ring::speech::{self, Message};
 use crate::picture::ring::strength::Strength;
-use crate::picture::ring::{Cuts, Line, Scene, Setting, votes};
+use crate::picture::ring::{Cuts, Scene, Setting};
 use crate::picture::words::Word;
 
 /// With more sides, their captions would fill the picture.
@@ -93,7 +93,7 @@ fn shown_clients(scene: &Scene, ring: &Ring) -> Vec<Client> {
     if !scene.primer.shows(Concept::Clients) {
         // A request must come from somewhere.
         clients.retain(|client| client.way().is_some());
-    } else if clients.is_empty() && scene.setting != Setting::Attack && !ring.clients.is_empty() {
+    } else if clients.is_empty() && !ring.clients.is_empty() {
         clients.push(Client::idle());
     }
     clients
@@ -108,7 +108,6 @@ fn shown_discs(scene: &Scene, view: &View, ring: &Ring, cuts: &Cuts) -> Vec<Disc
         match scene.setting {
             Setting::Lab | Setting::Lesson => {}
             Setting::Tour => word_for_tour(disc, server, &scene.primer, ring),
-            Setting::Attack => word_for_attack(disc, server, scene, ring),
         }
 
         if scene.invited.contains(&disc.id) {
@@ -121,32 +120,6 @@ fn shown_discs(scene: &Scene, view: &View, ring: &Ring, cuts: &Cuts) -> Vec<Disc
     shown
 }
 
-fn word_for_attack(disc: &mut Disc, server: &ServerView, scene: &Scene, ring: &Ring) {
-    match scene.line {
-        Line::Term => {}
-        Line::Write => disc.show_write(levels::holds(server)),
-        Line::Plain => disc.show_write(newest_saved(server, &scene.view)),
-    }
-
-    if scene.line != Line::Plain && !ring.many {
-        disc.face.tag = votes::counted(server);
-    }
-    if scene.line == Line::Plain && server.role.is_some_and(|role| role != Role::Leader) {
-        disc.face.role = None;
-    }
-}
-
-/// Returns the newest write of a server that is committed or confirmed. A beginner would take any other for saved, too.
-fn newest_saved(server: &ServerView, view: &View) -> String {
-    for entry in server.log.iter().rev() {
-        let Some(write) = entry.op.as_ref().map(ToString::to_string) else { continue };
-        if entry.committed || levels::is_confirmed(view, &write) {
-            return write;
-        }
-    }
-    String::new()
-}
-
 /// Translates a disc, and removes what the tour hasn't introduced.
 fn word_for_tour(disc: &mut Disc, server: &ServerView, primer: &Primer, ring: &Ring) {
     let words = &primer.words;
@@ -155,7 +128,6 @@ fn word_for_tour(disc: &mut Disc, server: &ServerView, primer: &Primer, ring: &R
         role: has_role.then(|| words.text(Word::of_role(server.role)).to_owned()),
         values: values(server, primer),
         term: primer.shows(Concept::Terms).then(|| words.fill(Word::Term, &[("term", &server.term)])),
-        tag: None,
     };
 
     let cut_off = disc.badges.contains(&Badge::CutOff).then(|| words.text(Word::CutOff).to_owned());

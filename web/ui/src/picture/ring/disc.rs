@@ -36,14 +36,6 @@ pub(crate) enum Press {
 }
 
 impl Disc {
-    /// Shows a write instead of the term. An empty `write` stands for a log without any.
-    pub(super) fn show_write(&mut self, write: String) {
-        let write = if write.is_empty() { "empty".to_owned() } else { write };
-        self.name = format!("{}, {write}", self.name);
-        self.face.values = Some(write);
-        self.face.term = None;
-    }
-
     /// Returns the classes for the role and the standing.
     pub(crate) fn classes(&self) -> Vec<&'static str> {
         [Some(self.word), self.standing.class(), self.is_old.then_some("old")].into_iter().flatten().collect()

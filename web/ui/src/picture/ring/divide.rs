@@ -11,8 +11,6 @@ use crate::picture::ring::route::Route;
 use crate::widgets::geometry::Point;
 use crate::widgets::trig::angle;
 
-/// Half the size of the button that heals all links.
-pub(crate) const HANDLE: Point = Point::new(31.0, 13.0);
 /// The distance that a fence keeps from the countdown of a server, if there is room.
 const CLEAR: f64 = 7.0;
 
@@ -23,8 +21,6 @@ pub(crate) struct Divide {
     pub(crate) lines: Vec<Route>,
     /// The ends of the links that join the runs of a group.
     pub(crate) bridges: Vec<[usize; 2]>,
-    /// The place of the button that heals all links.
-    pub(crate) handle: Point,
     /// The group of each server.
     sides: Vec<usize>,
 }
@@ -54,9 +50,8 @@ impl Divide {
             bridges.extend(last_of_group[sides[first]].replace(last).map(|earlier| [earlier, first]));
         }
 
-        let handle = handle(ring, &room, &tails, &fences);
         fences.append(&mut tails);
-        Self { lines: fences, bridges, handle, sides }
+        Self { lines: fences, bridges, sides }
     }
 
     /// Whether two servers are in different groups.
@@ -121,19 +116,4 @@ fn tail(ring: &Ring, room: &Obstacles, at: usize, inside: Point) -> Route {
     };
     let cost = |(step, end): &(u32, Point)| longest - gap.distance(*end) + 5.0 * f64::from(*step);
     Route::new(gap).line(best((0..8).map(turned), cost).map_or(gap, |(_, end)| end))
-}
-
-/// Returns a free place for the button: at an end of the line, on the line, in a corner, or else in the middle.
-fn handle(ring: &Ring, room: &Obstacles, tails: &[Route], fences: &[Route]) -> Point {
-    let along = |lines: &[Route], parts: &[f64]| -> Vec<Point> {
-        parts.iter().flat_map(|part| lines.iter().map(|line| line.at(*part).place)).collect()
-    };
-    let on_line = [along(tails, &[1.0, 0.8, 0.6, 0.4]), along(fences, &[0.5, 0.3, 0.7])].concat();
-
-    let shifted = |place: Point| [0.0, HANDLE.x, -HANDLE.x].map(|by| Point::new(place.x + by, place.y));
-    let places = on_line.into_iter().flat_map(shifted).map(|place| Area::frame(place, HANDLE).inside(ring.plan.size));
-    // A finger that aims at a client must not get the button beside it.
-    let corners = [Point::new(HANDLE.x + 10.0, HANDLE.y + 10.0), HANDLE].map(|half| ring.corners(half));
-    let places = places.chain(corners.into_iter().flatten()).chain([Area::frame(ring.oval.centre, HANDLE)]);
-    best(places, |place| -room.gap(place)).map_or(ring.oval.centre, |place| place.centre)
 }

@@ -27,8 +27,6 @@ pub(crate) struct Face {
     /// The data of the server, or its newest write.
     pub(crate) values: Option<String>,
     pub(super) term: Option<String>,
-    /// The count of its votes. The canvas draws it on the rim, because it must cover the countdown.
-    pub(super) tag: Option<String>,
 }
 
 /// A line in a disc.

@@ -56,8 +56,6 @@ pub(crate) struct Plan {
     pub(crate) ease: Ease,
     /// The tour has fewer objects, so its type is larger.
     pub(crate) setting: Setting,
-    /// Whether the picture has no countdowns.
-    pub(crate) is_plain: bool,
 }
 
 /// The layout of the picture.
@@ -335,7 +333,6 @@ impl Ring {
             numbering: Numbering::default(),
             ease: Ease::default(),
             setting: Setting::Lab,
-            is_plain: false,
         })
     }
 }

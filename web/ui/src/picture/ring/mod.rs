@@ -34,7 +34,6 @@ pub(crate) mod speech;
 mod strength;
 #[cfg(test)]
 mod tests;
-mod votes;
 pub(crate) mod wait;
 mod ways;
 pub(crate) mod wires;
@@ -72,7 +71,7 @@ use crate::picture::ring::speech::Cargo;
 use crate::picture::ring::wires::{Wire, Wires, in_use};
 use crate::picture::use_side;
 use crate::picture::words::Word;
-use crate::widgets::geometry::{Point, Size, px};
+use crate::widgets::geometry::{Size, px};
 
 /// The size before the element is measured, as in the opening view. Browsers scale it, and the servers then stand near
 /// their final places both on a phone and on a laptop.
@@ -89,7 +88,6 @@ pub(crate) enum Input {
     Partition(Vec<Vec<NodeId>>),
     /// A drawn line has all servers on one side.
     MissedLine,
-    Heal,
 }
 
 /// The surroundings of the picture.
@@ -97,12 +95,10 @@ pub(crate) enum Input {
 pub(crate) enum Setting {
     /// A drawn line divides the groups that earlier lines have left. Everywhere else, it replaces those lines.
     Lab,
-    /// A lesson or its task.
+    /// An attack, a lesson or its task.
     Lesson,
     /// Only the objects that the text asks for react, and all words are translated.
     Tour,
-    /// No meter counts the votes, so candidates have a tag. Only the links of the leader have buttons.
-    Attack,
 }
 
 #[derive(Properties, PartialEq)]
@@ -126,7 +122,6 @@ pub(crate) struct Scene {
     pub(crate) primer: Primer,
     pub(crate) ease: Ease,
     pub(crate) is_playing: bool,
-    pub(crate) line: Line,
     /// Whether the sides of a partition may tell which of them has a majority.
     pub(crate) tells_majority: bool,
     /// The groups that the reader marks.
@@ -152,20 +147,8 @@ impl Scene {
             numbering: Numbering::of(&self.view),
             ease: self.ease,
             setting: self.setting,
-            is_plain: self.line == Line::Plain,
         }
     }
-}
-
-/// The second line in the disc of a server, in an attack.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) enum Line {
-    #[default]
-    Term,
-    /// The newest write in the server's log.
-    Write,
-    /// The newest saved write, for readers who don't know elections yet. Only leaders and crashed servers have a role.
-    Plain,
 }
 
 /// The ring of servers, with all clients, links and messages.
@@ -190,15 +173,14 @@ pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
 
     let Cast { view, discs, clients, messages, regions, has_captions } = Cast::new(scene, &ring, &cuts);
     let wires: Rc<[Wire]> = in_use(&ring, &view, &cuts.reach, &cuts.divide.bridges).into();
-    let tags: Rc<[Option<String>]> = discs.iter().map(|disc| disc.face.tag.clone()).collect();
 
-    let (is_tour, is_attacked) = (setting == Setting::Tour, setting == Setting::Attack);
+    let is_tour = setting == Setting::Tour;
     let leader = names::leader(&view).map(|leader| leader.id);
-    let of = (ring.many || is_attacked).then(|| links_of(selection, leader, &mut subject.borrow_mut()));
+    let of = ring.many.then(|| links_of(selection, leader, &mut subject.borrow_mut()));
     let link = if matches!(selection, Selection::Link(..)) { selection } else { Selection::Nothing };
 
     let longest = if is_tour { setup.raft.election_timeout_max } else { setup.raft.election_timeout_min };
-    let is_unnamed = side == Side::Only || is_attacked;
+    let is_unnamed = side == Side::Only;
     let class = classes!(
         "ring",
         ring.many.then_some("many"),
@@ -256,10 +238,7 @@ pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
                         { hand::hand(&ring, &[NodeId(1)], Some("Draw a line to cut")) }
                     }
                 </svg>
-                <Canvas ring={Rc::clone(&ring)} view={Rc::clone(&view)} {messages} {longest} {tags} moments={Rc::clone(&scene.moments)} />
-                if is_attacked && !view.cuts.is_empty() && side != Side::B {
-                    { heal_button(oninput, cuts.divide.handle) }
-                }
+                <Canvas ring={Rc::clone(&ring)} view={Rc::clone(&view)} {messages} {longest} moments={Rc::clone(&scene.moments)} />
             </div>
             if let Some(words) = odds.said_of_all(protection).filter(|_| !is_tour) {
                 <p class="everywhere">{ words }</p>
@@ -358,14 +337,4 @@ fn links_of(selection: Selection, leader: Option<NodeId>, before: &mut NodeId) -
         Selection::Nothing | Selection::Packet(_) | Selection::Entry(_) => leader.unwrap_or(*before),
     };
     *before
-}
-
-/// Returns the button that heals all links. It is at one end of the cut.
-fn heal_button(oninput: &Callback<Input>, at: Point) -> Html {
-    let style = format!("left:{}px;top:{}px", px(at.x), px(at.y));
-    html! {
-        <button type="button" class="heal" {style} aria-keyshortcuts="h" onclick={oninput.reform(|_: MouseEvent| Input::Heal)}>
-            { "Heal" }
-        </button>
-    }
 }

@@ -13,7 +13,6 @@ use crate::picture::ring::brush::{Brush, CLEAR, Ink, Pose};
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{Mark, marks, plate_for, word_scale};
 use crate::picture::ring::moment::{Feat, Moment};
-use crate::picture::ring::obstacles::Area;
 use crate::picture::ring::packet::{CROSS, Shape, glyph};
 use crate::picture::ring::speech::{Look, Message};
 use crate::picture::ring::wait::{WHOLE, Wait, lease, part, wait};
@@ -114,8 +113,6 @@ pub(crate) struct Picture<'a> {
     /// The time of a full arc: the longest possible lease, or in the tour the longest election timeout.
     pub(crate) longest: Duration,
     pub(crate) moments: &'a [Moment],
-    /// The count of votes on the rim of each server.
-    pub(crate) tags: &'a [Option<String>],
 }
 
 /// Draws all ripples, countdowns, disk writes and messages.
@@ -126,12 +123,6 @@ pub(crate) fn paint<'a>(brush: &impl Brush<'a>, palette: &'a Palette, picture: &
     }
     for (server, &place) in view.servers.iter().zip(&ring.servers) {
         countdowns(brush, palette, picture, server, place);
-    }
-
-    for ((text, server), &place) in picture.tags.iter().zip(&view.servers).zip(&ring.servers) {
-        if let Some(text) = text {
-            tag(brush, palette, ring, text, server.term, place);
-        }
     }
 
     // The words come last, so that no dot or trail lies on them.
@@ -204,10 +195,6 @@ struct Countdown<'a> {
 /// Returns the timer of a server. A leader's wait for its next heartbeat isn't drawn, and among many servers, neither
 /// are the timers that every heartbeat restarts.
 fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerView) -> Option<Countdown<'a>> {
-    if picture.ring.plan.is_plain {
-        return None;
-    }
-
     // All arcs of the tour have one scale, so a shorter timeout has a shorter arc from the start.
     let own = palette.term(Some(server.term));
     if picture.ring.plan.setting == Setting::Tour {
@@ -258,19 +245,6 @@ fn countdowns<'a>(
             brush.text(pose, &server.writes.to_string(), palette.ink(), 1.8);
         }
     }
-}
-
-/// Draws a tag across the rim of the server at `place`, on the side that faces away from the links.
-fn tag<'a>(brush: &impl Brush<'a>, palette: &Palette, ring: &Ring, text: &str, term: Term, place: Point) {
-    let (scale, half, size) = (word_scale(ring), plate_for(text), ring.plan.size);
-    let outward = if place.y <= ring.oval.centre.y + 1.0 { -1.0 } else { 1.0 };
-    let wanted = Point::new(place.x, place.y + outward * (ring.radius + 0.6 * half.y * scale));
-
-    let middle = Point::new(size.width / 2.0, size.height / 2.0);
-    let place = Area::frame(middle, middle).nearest(Point::new(half.x * scale + 1.0, half.y * scale + 1.0), wanted);
-    let pose = Pose { scale, ..Pose::at(place) };
-    brush.plate(&pose, half, half.y, palette.panel(), palette.term(Some(term)));
-    brush.text(&pose, text, palette.ink(), 0.5);
 }
 
 /// Draws a heartbeat as a faint dot, and its reply as a faint ring.

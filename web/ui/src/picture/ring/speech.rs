@@ -98,7 +98,7 @@ fn is_crowded(messages: &[Message], ring: &Ring) -> bool {
     let room = within(ring.plan.size.width * ring.plan.size.height / AREA_PER_WORD, WORDS_MIN, WORDS_MAX);
     let room = if ring.radius < ROOMY_RADIUS { room / 2.0 } else { room };
 
-    let has_shapes = matches!(ring.plan.setting, Setting::Lab | Setting::Attack);
+    let has_shapes = ring.plan.setting == Setting::Lab;
     ring.many || has_shapes && messages.iter().filter(|it| it.look == Look::Shape).count() as f64 > room
 }
 

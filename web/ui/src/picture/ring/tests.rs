@@ -5,7 +5,7 @@
 use raftarium_sim::core::{LogIndex, NodeId};
 
 use crate::facts::selection::{Entry, Selection};
-use crate::picture::ring::divide::{Divide, HANDLE};
+use crate::picture::ring::divide::Divide;
 use crate::picture::ring::layout::{Plan, Ring};
 use crate::picture::ring::obstacles::Area;
 use crate::picture::ring::route::Route;
@@ -185,12 +185,7 @@ fn no_partition_crosses_a_client_or_a_server() {
         let boxes = boxes(ring);
         partitions(ring.servers.len()).into_iter().find_map(|groups| {
             let divide = Divide::new(ring, &groups);
-            let handle = Area::frame(divide.handle, HANDLE);
-            let covers = boxes.iter().any(|area| overlap(area, &handle))
-                || ring.servers.iter().any(|place| distance(&handle, *place) < ring.radius);
-
-            let object = divide.lines.iter().find_map(|line| crossed(ring, &boxes, line, &[]));
-            let object = object.or(covers.then(|| "something with its button".to_owned()))?;
+            let object = divide.lines.iter().find_map(|line| crossed(ring, &boxes, line, &[]))?;
             Some(format!("the line around {:?} crosses {object}", groups[0]))
         })
     });
@@ -229,7 +224,8 @@ fn a_tiny_window_has_a_ring_too() {
         for servers in [1, 2, 5, 51] {
             let ring = Ring::sample(Size { width, height }, servers);
             let alone: Vec<Vec<usize>> = (0..servers).map(|at| vec![at]).collect();
-            let ends = [ring.way(0, 0).end(), Divide::new(&ring, &alone).handle];
+            let mut ends = vec![ring.way(0, 0).end()];
+            ends.extend(Divide::new(&ring, &alone).lines.iter().map(|line| line.end()));
             assert!(ring.servers.iter().chain(&ends).all(|place| place.x.is_finite() && place.y.is_finite()));
         }
     }

@@ -434,7 +434,8 @@ impl Place {
     pub(crate) fn has_logs(&self) -> bool {
         match self.learning().map(Rc::as_ref) {
             None => self.task().is_none_or(|task| !task.ends_lesson() || task.controls().contains(&Control::Write)),
-            Some(Learning::Loading | Learning::Attack(_)) => false,
+            Some(Learning::Loading) => false,
+            Some(Learning::Attack(_)) => true,
             Some(Learning::Lesson(taught)) => taught.has_logs(),
         }
     }

@@ -7,10 +7,12 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::levels::{Move, Reserve, TimedMove, Torn};
 use raftarium_sim::{Command, Run, Shared, World};
 
+use crate::facts::path::Station;
 use crate::state::learn::attack::damage::Damage;
 use crate::state::learn::attack::{Attack, AttackAction, By, OpenedLevel, Prey, Stage};
 use crate::state::learn::lesson::Learning;
-use crate::state::{About, Action, Page, PanelAction, Place, PlaybackAction, RunAction, Selection, State};
+use crate::state::pace::Text;
+use crate::state::{About, Action, Page, PanelAction, Place, PlaceAction, PlaybackAction, RunAction, Selection, State};
 use crate::widgets::sentence;
 
 const GLANCE: Duration = Duration::from_millis(2);
@@ -23,7 +25,11 @@ impl State {
         if name.is_some() {
             Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
         }
+
+        // Screen readers would otherwise still find the last announcement of the previous place.
+        let title = format!("Attack: {}", level.title);
         self.begin_attack(Attack::of_level(opened));
+        self.announce(title);
     }
 
     /// Goes to the beginning of an attack.
@@ -65,11 +71,20 @@ impl State {
             AttackAction::Lose(prey) => self.lose(&attack, prey),
             AttackAction::Skip => self.skip(&attack),
             AttackAction::Restart => self.begin_attack(attack.afresh()),
-            AttackAction::Hint => self.place.edit_attack(|attack| attack.hints += 1),
+            AttackAction::Hint => self.place.edit_attack(Attack::show_next_hint),
             AttackAction::Next => self.step_on(&attack),
             AttackAction::Back => self.step_back(&attack),
-            AttackAction::Play(stage) => self.play_stage(stage),
         }
+    }
+
+    /// Returns the simulated time for a frame that takes `real` time. `None` outside of an attack.
+    pub(super) fn frame_of_attack(&mut self, real: Duration) -> Option<Duration> {
+        let (attack, now) = (self.place.attack()?, self.playback.now);
+
+        // While the moves are made, the caption has the sentences of the story. Later, it has a text that stays.
+        let text = if matches!(attack.stage, Stage::Open | Stage::Before(_)) { Text::Headline } else { Text::Caption };
+        let step = self.playback.pace.advance(&self.run, text, now, None, real);
+        Some(attack.longest_frame(now, real).map_or(step, |longest| step.min(longest)))
     }
 
     /// Carries out an action of the picture as a move: a click on a server, or a line across the network.
@@ -112,7 +127,8 @@ impl State {
             }
         }
 
-        self.place.edit_attack(|attack| attack.add_move(TimedMove { after, what }, &self.run.view));
+        self.place.edit_attack(|attack| attack.add_move(TimedMove { after, what }));
+        self.playback.pace.attend();
         // With reduced motion, the run is paused until the first move.
         self.playback.playing |= self.visitor.ease.still && attack.moves.0.is_empty();
     }
@@ -183,7 +199,7 @@ impl State {
 
     pub(in crate::state) fn step_on(&mut self, attack: &Attack) {
         match attack.stage {
-            Stage::Open if attack.is_finished() => self.give_up(attack),
+            _ if attack.is_finished() => self.leave(attack),
             Stage::Open => {
                 let mut solved = attack.afresh();
                 (solved.moves, solved.by) = (attack.level.solution.clone(), By::Page);
@@ -191,34 +207,35 @@ impl State {
                 self.show_end_of(Stage::Before(0));
             }
             _ if !attack.is_over => self.skip(attack),
-            _ if attack.is_finished() && attack.name.is_none() => self.show_page(Some(Page::Map)),
-            _ if attack.is_finished() => self.opening.wanted = Some(Rc::new(attack.successor(&self.visitor.progress))),
             Stage::Before(next) => self.play_stage(Stage::Before(next + 1)),
-            Stage::Damage => self.play_stage(Stage::Loss),
-            Stage::Loss => self.switch_rule_on(),
-            Stage::Decision if attack.has_next_step() => self.place.edit_attack(|attack| attack.step += 1),
-            Stage::Decision | Stage::WithoutRule => self.play_stage(Stage::WithRule),
-            Stage::WithRule | Stage::Rule => self.show_end_of(Stage::Rule),
+            Stage::Damage if !attack.has_lied() => self.play_stage(Stage::Loss),
+            Stage::Damage | Stage::Loss => self.switch_rule_on(),
+            Stage::Decision if attack.has_next_step() => self.show_step(attack.step + 1),
+            Stage::Decision | Stage::WithRule => self.play_stage(Stage::WithRule),
         }
     }
 
     pub(in crate::state) fn step_back(&mut self, attack: &Attack) {
         match attack.previous_stage() {
-            _ if attack.stage == Stage::Decision && attack.step > 0 => {
-                self.place.edit_attack(|attack| attack.step -= 1)
-            }
+            _ if attack.stage == Stage::Decision && attack.step > 0 => self.show_step(attack.step - 1),
             Some(stage) => self.show_end_of(stage),
             None if attack.stage == Stage::Open => {}
             None => self.begin_attack(attack.afresh()),
         }
     }
 
-    /// Ends a level that nobody has solved, and shows the rules that protect it.
-    fn give_up(&mut self, attack: &Attack) {
-        if let Some(name) = &attack.name {
-            Rc::make_mut(&mut self.visitor.progress).torn(name, 0);
+    /// Goes on along the path. A level from elsewhere isn't on the path.
+    fn leave(&mut self, attack: &Attack) {
+        if attack.name.is_none() {
+            return self.show_page(Some(Page::Map));
         }
-        self.show_page(Some(Page::Sheet));
+        let next = Station::Attack(attack.level.number).following(&self.visitor.progress);
+        self.apply(PlaceAction::GoTo(next).into());
+    }
+
+    fn show_step(&mut self, step: usize) {
+        self.place.edit_attack(|attack| attack.step = step);
+        self.show_end_of(Stage::Decision);
     }
 
     /// Shows the decision. Without one, the whole attack plays with the rule on.

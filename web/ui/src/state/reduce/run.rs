@@ -42,10 +42,7 @@ impl State {
 
         self.playback.pace.follow(self.panels.side);
         let text = if self.has_simple_picture() { Text::Caption } else { Text::Headline };
-        let step = match self.place.attack().map(|attack| attack.pace(self.playback.now)) {
-            Some(per_second) => Duration::from_micros(micros.saturating_mul(per_second.as_micros() as u64) / 1_000_000),
-            None => self.playback.frame(&self.run, text, real),
-        };
+        let step = self.frame_of_attack(real).unwrap_or_else(|| self.playback.frame(&self.run, text, real));
         self.go_on(stop.map_or(step, |stop| step.min(stop.since(self.playback.now))));
         self.panels_age += real.min(super::FRAME_AGE_MAX);
 

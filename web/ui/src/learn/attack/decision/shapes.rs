@@ -1,6 +1,6 @@
 //! The servers and messages of a decision, in the shapes and colours of the lab.
 //!
-//! A block carries entries, a diamond is a vote, a hollow shape is a reply, and a crossed shape is a refusal.
+//! A crossed block refuses entries, a crossed diamond refuses a vote, and a clock stands for a message that waits.
 
 use raftarium_sim::core::{Role, Term};
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub(super) fn actor(actor: Actor) -> Html {
     let Actor::Server { id, role, term, is_old_leader } = actor else {
         return html! {
             <span class="actor is-client t0">
-                <span class="face">{ token("hollow", PERSON, "") }</span><span class="part">{ "client" }</span>
+                <span class="face">{ token(PERSON, "") }</span><span class="part">{ "client" }</span>
             </span>
         };
     };
@@ -42,14 +42,9 @@ pub(super) fn actor(actor: Actor) -> Html {
 /// Draws an arrow with its words, in the colour of its sender.
 pub(super) fn flight(from: Actor, arrow: Arrow, words: &str) -> Html {
     let mark = match arrow {
-        Arrow::Entries => token("solid", BLOCK, ""),
-        Arrow::Accepted => token("hollow", BLOCK, ""),
-        Arrow::Rejected => token("hollow", BLOCK, STRIKE),
-        Arrow::VoteRequest => token("solid", DIAMOND, ""),
-        Arrow::Vote => token("hollow", DIAMOND, ""),
-        Arrow::VoteRefused => token("hollow", DIAMOND, STRIKE),
-        Arrow::Wait => token("hollow", DIAL, HANDS),
-        Arrow::Change => Html::default(),
+        Arrow::Rejected => token(BLOCK, STRIKE),
+        Arrow::VoteRefused => token(DIAMOND, STRIKE),
+        Arrow::Wait => token(DIAL, HANDS),
     };
     let colour = if let Actor::Server { term, .. } = from { term } else { Term(0) };
 
@@ -57,9 +52,9 @@ pub(super) fn flight(from: Actor, arrow: Arrow, words: &str) -> Html {
     html! { <span {class}><span class="said">{ with_names(words) }</span><span class="arrow">{ mark }</span></span> }
 }
 
-fn token(class: &'static str, shape: &'static str, detail: &'static str) -> Html {
+fn token(shape: &'static str, detail: &'static str) -> Html {
     html! {
-        <svg class={classes!("token", class)} viewBox="0 0 24 24" aria-hidden="true">
+        <svg class="token" viewBox="0 0 24 24" aria-hidden="true">
             <path d={shape} /><path class="detail" d={detail} />
         </svg>
     }

@@ -20,9 +20,10 @@ impl Attack {
     pub(in crate::state) fn run(&self) -> Option<Run> {
         let Some(damage) = &self.damage else { return self.level.attacked(&self.moves).ok() };
         Some(match (self.stage, &self.decision) {
-            (Stage::Loss, _) => damage.loss.run.clone(),
-            (Stage::WithRule | Stage::Rule, Some(decision)) => decision.with_rule.clone(),
-            (Stage::WithRule | Stage::Rule, None) => damage.run.without_mistakes(),
+            (Stage::Loss, _) => damage.loss.as_ref()?.run.clone(),
+            (Stage::Decision, _) => self.shown_step()?.run.clone(),
+            (Stage::WithRule, Some(decision)) => decision.with_rule.clone(),
+            (Stage::WithRule, None) => damage.run.without_mistakes(),
             _ => damage.run.clone(),
         })
     }
@@ -32,8 +33,8 @@ impl Attack {
         match self.stage {
             Stage::Before(next @ 1..) => self.just_before(next - 1),
             Stage::Loss => self.damage.as_ref().map(|damage| damage.at),
-            Stage::WithoutRule | Stage::WithRule => Some(self.parts()),
-            Stage::Open | Stage::Before(0) | Stage::Damage | Stage::Decision | Stage::Rule => None,
+            Stage::WithRule => Some(self.parts()),
+            Stage::Open | Stage::Before(0) | Stage::Damage | Stage::Decision => None,
         }
     }
 
@@ -44,9 +45,9 @@ impl Attack {
             Stage::Before(next) => next.checked_sub(1).map(Stage::Before),
             Stage::Damage => self.moves.0.len().checked_sub(1).map(Stage::Before),
             Stage::Loss => Some(Stage::Damage),
-            Stage::Rule => Some(Stage::WithRule),
-            Stage::WithoutRule | Stage::WithRule if self.decision.is_some() => Some(Stage::Decision),
-            Stage::Decision | Stage::WithoutRule | Stage::WithRule => Some(Stage::Loss),
+            Stage::WithRule if self.decision.is_some() => Some(Stage::Decision),
+            Stage::Decision | Stage::WithRule if self.damage.as_ref()?.spreads() => Some(Stage::Loss),
+            Stage::Decision | Stage::WithRule => Some(Stage::Damage),
         }
     }
 

@@ -1,6 +1,6 @@
 //! The damage of an attack, and its consequence.
 //!
-//! [`Harm`] names the servers and entries once. The sentences, the receipt and the marks in the logs all come from it,
+//! [`Harm`] names the servers and entries once. The sentences and the marks in the logs all come from it,
 //! so they can't contradict each other. If several writes are lost, all stages follow the oldest of them, because the
 //! missing rule has let that write through first.
 
@@ -13,9 +13,8 @@ use raftarium_sim::{
     World,
 };
 
-use crate::facts::slip::{Promise, RECEIPT, Slip, has};
-use crate::state::learn::attack::Stage;
-use crate::widgets::{capitalized, list};
+use crate::facts::promise::{Promise, has};
+use crate::widgets::list;
 
 /// How long a run with the rule continues after the moment of the damage, so that people see the next leader.
 const AFTERMATH: Duration = Duration::from_millis(400);
@@ -34,7 +33,8 @@ pub(crate) struct Damage {
     pub(crate) view: View,
     /// The attack. Its clients stop at this moment, so that the damage stays visible.
     pub(crate) run: Run,
-    pub(crate) loss: Loss,
+    /// `None` if the damage is complete at once, or doesn't spread.
+    pub(crate) loss: Option<Loss>,
 }
 
 /// The write that all stages of an attack speak of.
@@ -48,7 +48,7 @@ pub(crate) struct Followed {
 /// The ways to break a promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Harm {
-    /// A leader lacks a confirmed write.
+    /// A leader lacks a saved write.
     Lost {
         leader: NodeId,
         receipt: Receipt,
@@ -79,17 +79,10 @@ pub(crate) enum Harm {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Loss {
     pub(crate) run: Run,
-    /// The time by which the effect is complete. The moment of the damage, if nothing more happens.
+    /// The time by which the effect is complete.
     pub(crate) until: Instant,
-    /// The things that the page does to the cluster, as the name of a button.
+    /// The things that the page does to the cluster, such as "heal the network, then let S2 update the others".
     pub(crate) trigger: String,
-}
-
-/// A value in large type.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Figure {
-    pub(crate) label: String,
-    pub(crate) value: String,
 }
 
 pub(super) fn server(view: &View, id: NodeId) -> Option<&ServerView> {
@@ -177,7 +170,7 @@ impl Harm {
 
     pub(crate) const fn promise(&self) -> Promise {
         match self {
-            Self::Lost { .. } => Promise::Receipt,
+            Self::Lost { .. } => Promise::Saved,
             Self::Differ { .. } => Promise::OneLog,
             Self::Twice { .. } => Promise::Once,
             Self::TwoLeaders { .. } => Promise::OneLeader,
@@ -196,7 +189,7 @@ impl Harm {
 }
 
 /// Returns the index of an earlier entry with the same request.
-pub(super) fn first_copy(server: &ServerView, entry: &EntryView, world: &World) -> Option<LogIndex> {
+fn first_copy(server: &ServerView, entry: &EntryView, world: &World) -> Option<LogIndex> {
     /// A client repeats a request before it makes another one, so only other clients' entries lie in between.
     const DISTANCE_MAX: usize = 16;
     let request = world.request_in(entry.id)?.id;
@@ -219,11 +212,8 @@ impl Damage {
         let drops = requests.map(|packet| Command::Packet { packet: packet.id, act: PacketAct::Drop });
         let run = followed_by(&run, at, stops.chain(drops));
 
-        let loss = Loss { run: run.clone(), until: at, trigger: "Look closer".to_owned() };
-        let mut damage = Self { harm, followed, at, view, run, loss };
-        if let Some(loss) = damage.find_loss() {
-            damage.loss = loss;
-        }
+        let mut damage = Self { harm, followed, at, view, run, loss: None };
+        damage.loss = damage.find_loss();
         damage
     }
 
@@ -242,7 +232,7 @@ impl Damage {
         }
 
         let attempt = |commands: &[Command], deed: String| {
-            let trigger = capitalized(&[&deeds[..], &[deed]].concat().join(", then "));
+            let trigger = [&deeds[..], &[deed]].concat().join(", then ");
             self.play(followed_by(&self.run, self.at, commands.iter().cloned()), &trigger)
         };
         match &self.harm {
@@ -282,19 +272,19 @@ impl Damage {
         server(&self.view, odd).and_then(|odd| entry_at(odd, index)).is_some_and(|wrong| wrong.id == entry)
     }
 
-    /// Returns the followed write, if the client had a receipt for it when the promise broke.
-    pub(super) fn receipt(&self) -> Option<&str> {
-        let write = &self.followed.as_ref()?.name;
-        levels::is_confirmed(&self.view, write).then_some(write.as_str())
+    /// Returns the leader that is missing the followed write.
+    pub(super) const fn rival(&self) -> Option<NodeId> {
+        if let Harm::Lost { leader, .. } = self.harm { Some(leader) } else { None }
     }
 
-    fn subject(&self) -> &str {
+    /// Returns the name of the followed write.
+    pub(crate) fn subject(&self) -> &str {
         self.followed.as_ref().map_or("one request", |followed| &followed.name)
     }
 
     /// Whether the damage spreads after its first moment.
-    pub(crate) fn spreads(&self) -> bool {
-        self.loss.until > self.at
+    pub(crate) const fn spreads(&self) -> bool {
+        self.loss.is_some()
     }
 
     /// Returns the time by which a run with the rule shows its outcome.
@@ -306,14 +296,6 @@ impl Damage {
     fn write_at(&self, id: NodeId, index: LogIndex) -> String {
         let op = server(&self.view, id).and_then(|server| entry_at(server, index)?.op.as_ref());
         op.map_or_else(|| "nothing".to_owned(), ToString::to_string)
-    }
-
-    /// Returns the newest write in the log of the forgetful leader that has the key of the lost write.
-    pub(super) fn fallback<'a>(&self, view: &'a View) -> Option<&'a EntryView> {
-        let Harm::Lost { leader, receipt } = &self.harm else { return None };
-        let (lost, _) = receipt.write.split_once('=')?;
-        let mut log = server(view, *leader)?.log.iter().rev();
-        log.find(|entry| matches!(&entry.op, Some(Op::Put { key, .. }) if key == lost))
     }
 
     /// Names the damage in one sentence.
@@ -339,7 +321,7 @@ impl Damage {
     /// Says why the damage matters.
     pub(crate) fn meaning(&self) -> String {
         match &self.harm {
-            Harm::Lost { receipt, .. } => format!("The receipt says that {} is saved.", receipt.write),
+            Harm::Lost { receipt, .. } => format!("The client has heard that {} is saved.", receipt.write),
             Harm::Differ { .. } => "Both servers treat their own write as final, so their data differs.".to_owned(),
             Harm::Twice { .. } => "The client got no answer, and sent its request again.".to_owned(),
             Harm::TwoLeaders { .. } => "Each of them can commit different writes.".to_owned(),
@@ -357,7 +339,7 @@ impl Damage {
                     Some(op) => format!("{op} has taken the place of {}", receipt.write),
                     None => format!("no server has {} any more", receipt.write),
                 };
-                format!("All servers copy the leader's list of writes, so {result}. {}", self.meaning())
+                format!("All servers copy the leader's [[log]], so {result}.")
             }
             Harm::Twice { asked, counted, .. } if self.spreads() => {
                 format!(
@@ -367,65 +349,6 @@ impl Damage {
             }
             Harm::Differ { .. } => format!("{} Neither server notices, so nobody repairs it.", self.headline()),
             _ => format!("{} {}", self.headline(), self.meaning()),
-        }
-    }
-
-    /// Returns the slip of a moment with the damage. A receipt tears when its write is gone, or if nothing follows.
-    pub(super) fn slip(&self, kept: Slip, view: &View, stage: Stage) -> Slip {
-        let torn = |verdict: &str| Slip { verdict: format!("✗ {verdict}"), is_torn: true, ..kept.clone() };
-        match &self.harm {
-            Harm::Lost { leader, receipt } => {
-                let slip = if self.harm.is_complete(view) {
-                    torn("confirmed, and lost")
-                } else if stage == Stage::WithoutRule || !self.spreads() {
-                    torn(&format!("missing on {leader}"))
-                } else {
-                    kept
-                };
-                Slip { promise: receipt.write.clone(), ..slip }
-            }
-            Harm::Twice { asked, .. } => {
-                Slip { title: "The requests add up to", promise: asked.clone(), ..torn("one counts twice") }
-            }
-            Harm::Differ { .. } => match self.receipt() {
-                Some(write) => Slip { title: RECEIPT, promise: write.to_owned(), ..torn("servers disagree") },
-                None => torn("servers disagree"),
-            },
-            Harm::TwoLeaders { .. } => torn("two in one term"),
-            Harm::Other(_) => torn("broken"),
-        }
-    }
-
-    /// Returns the values that show the loss at a moment. A single one stands against the slip.
-    pub(crate) fn figures(&self, view: &View) -> Vec<Figure> {
-        let figure = |label: String, value: &str| Figure { label, value: value.to_owned() };
-        let is_complete = self.harm.is_complete(view);
-        match &self.harm {
-            Harm::Lost { leader, receipt } => {
-                let holder = view.servers.iter().find(|server| has(server, receipt)).filter(|_| self.spreads());
-                let fallback = self.fallback(view).and_then(|entry| entry.op.as_ref());
-                // An old leader can step down while the loss spreads.
-                let leads = server(view, *leader).is_some_and(|it| it.role == Some(Role::Leader));
-                let owner = if leads { format!("The leader {leader} has") } else { format!("{leader} now has") };
-                vec![match (holder, fallback) {
-                    (Some(holder), _) => figure(format!("{} still has", holder.id), &receipt.write),
-                    (None, Some(write)) => figure(owner, &write.to_string()),
-                    (None, None) => figure(owner, &format!("no {}", receipt.write)),
-                }]
-            }
-            Harm::Twice { counted, .. } if is_complete => vec![figure("All servers count".to_owned(), counted)],
-            Harm::Twice { server, counted, .. } => vec![figure(format!("{server} counts"), counted)],
-            &Harm::Differ { index, odd, other } => {
-                let applied = |id| figure(format!("{id} has applied"), &self.write_at(id, index));
-                let mut both = vec![applied(odd), applied(other)];
-                // The receipt stands for the server that has its write.
-                both.retain(|figure| Some(figure.value.as_str()) != self.receipt());
-                both
-            }
-            Harm::TwoLeaders { servers, term } => {
-                servers.iter().map(|id| figure(format!("Leader of term {term}"), &id.to_string())).collect()
-            }
-            Harm::Other(_) => Vec::new(),
         }
     }
 }

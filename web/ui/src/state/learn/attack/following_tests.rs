@@ -1,14 +1,12 @@
 //! Tests that all stages of an attack follow one write, and that the steps of a decision are true of their logs.
 
-use raftarium_sim::notation::Tile;
-
 use super::explanation::Kind;
 use super::explanation::card::{Card, Value};
 use super::screen::Screen;
 use super::sentence_tests::check_stages;
 use super::tests::{attack, levels, numbered, ploy, stops};
 use super::*;
-use crate::fixture::{after, attack_as_html, read_static, start};
+use crate::fixture::{after, read_static, start};
 use crate::state::address::{Asked, parse};
 use crate::state::{OpenAction, State};
 
@@ -25,15 +23,6 @@ fn names(text: &str, write: &str) -> bool {
     text.split(write).skip(1).any(|rest| !rest.starts_with(|letter: char| letter.is_ascii_digit()))
 }
 
-fn log<'a>(step: &'a Step, server: &str) -> Vec<&'a Tile> {
-    let row = step.logs.rows.iter().find(|row| row.name == server).expect("a row");
-    row.cells.iter().filter_map(|cell| cell.tile.as_ref()).collect()
-}
-
-fn writes<'a>(step: &'a Step, server: &str) -> Vec<&'a str> {
-    log(step, server).into_iter().map(|tile| tile.command.as_str()).collect()
-}
-
 /// Goes from the damage to the end, and checks that each stage speaks of the same write.
 pub(super) fn check_one_write(won: &Rc<State>) {
     let link = attack(won).link();
@@ -46,26 +35,22 @@ pub(super) fn check_one_write(won: &Rc<State>) {
     for state in [Rc::clone(won)].into_iter().chain(stops(Rc::clone(won))) {
         let shown = attack(&state);
         if let Some(step) = shown.shown_step() {
-            assert!(step.logs.columns.iter().any(|column| column.index == followed.entry.index), "{link:?}");
-            if step.kind == Kind::Without {
-                assert!(names(&step.title, &followed.name) || names(&step.body, &followed.name), "{link:?}");
-            }
             let decided = shown.decision.as_ref().and_then(|decision| decision.compared.entry());
             assert!(decided.is_none_or(|entry| entry == followed.entry), "{link:?}: {decided:?}, {followed:?}");
-            check_step(step);
-        } else if shown.stage != Stage::Rule {
+            check_step(step, &state.run.view);
+        } else {
             let mut sentences = Screen::of(&state).sentences.into_iter();
             assert!(sentences.any(|it| names(&it, &followed.name)), "{link:?}: {:?}", shown.stage);
         }
 
-        if let Some(write) = damage.receipt() {
-            assert_eq!(shown.slip(&state.run.view).promise, write, "{link:?}: {:?}", shown.stage);
+        if shown.has_lied() && raftarium_sim::levels::is_confirmed(&damage.view, &followed.name) {
+            assert!(Screen::of(&state).broken().contains(&followed.name.as_str()), "{link:?}");
         }
     }
 }
 
 /// Checks that the sign of a comparison is right, and that a value about one server agrees with its log.
-fn check_step(step: &Step) {
+fn check_step(step: &Step, view: &View) {
     let Card::Comparison { left, sign, right } = &step.card else { return };
     let number = |value: &Value| value.number.trim_start_matches(['#', 'x', '=']).parse::<u64>().expect("a number");
     let is_true = match *sign {
@@ -80,14 +65,19 @@ fn check_step(step: &Step) {
         if let (Some(server), Some("term")) = (value.label.strip_suffix("’s last entry"), value.unit)
             && server.starts_with('S')
         {
-            assert_eq!(log(step, server).last().map(|tile| tile.term.0), Some(number(value)), "{step:?}");
+            let owner = view.servers.iter().find(|owner| owner.id.to_string() == server).expect("a server");
+            assert_eq!(owner.log.last().map(|last| last.id.term.0), Some(number(value)), "{step:?}");
         }
     }
 }
 
-fn step_of_solution(number: usize, kind: Kind) -> Step {
-    let last = stops(numbered(number, "")).pop().expect("a stop");
-    attack(&last).steps.iter().find(|step| step.kind == kind).expect("a step of this kind").clone()
+/// Returns the first screen of a solution that fits.
+fn screen_of_solution(number: usize, fits: impl Fn(&Attack) -> bool) -> Screen {
+    Screen::of(stops(numbered(number, "")).iter().find(|state| fits(attack(state))).expect("such a screen"))
+}
+
+fn step_of_solution(number: usize, kind: Kind) -> Screen {
+    screen_of_solution(number, |attack| attack.shown_step().is_some_and(|step| step.kind == kind))
 }
 
 #[test]
@@ -108,40 +98,33 @@ fn links_of_both_editions_win_and_follow_one_write() {
 
 #[test]
 fn the_ending_admits_a_retry() {
-    let last = stops(follow_link("#attack=01-make-it-lie&moves=100-cut-1")).pop().expect("a stop");
-    let ending = after(last, [ploy(AttackAction::Back)]);
-    let write = attack(&ending).damage.as_deref().and_then(Damage::receipt).expect("a receipt");
+    let ending = stops(follow_link("#attack=01-make-it-lie&moves=100-cut-1")).pop().expect("a stop");
+    let write = attack(&ending).damage.as_deref().expect("the damage").subject();
 
     assert!(Screen::of(&ending).sentences.contains(&format!("The client had to send {write} again.")));
 }
 
 #[test]
 fn the_consistency_check_leads_to_a_repaired_log() {
-    assert_eq!(writes(&step_of_solution(3, Kind::Without), "S1"), ["x=1", "y=7"]);
-    assert_eq!(writes(&step_of_solution(3, Kind::Protection), "S1"), ["x=1", "x=2"]);
+    assert_eq!(screen_of_solution(3, Attack::has_lied).writes("S1"), ["x=1", "y=7"]);
+    assert_eq!(screen_of_solution(3, Attack::is_finished).writes("S1"), ["x=1", "x=2"]);
+}
+
+#[test]
+fn a_check_marks_the_entries_that_it_compares() {
+    let check = step_of_solution(3, Kind::Check);
+    let marked = check.cells.iter().filter(|cell| cell.has_ring).map(|cell| cell.write.as_str());
+    assert_eq!(Vec::from_iter(marked), ["y=7", "x=2"]);
 }
 
 #[test]
 fn an_entry_of_the_own_term_stops_the_rival_whose_newer_entry_would_win() {
-    for kind in [Kind::Danger, Kind::Without] {
-        assert_eq!(writes(&step_of_solution(6, kind), "S5"), ["x=3"]);
-    }
+    assert_eq!(step_of_solution(6, Kind::Danger).writes("S5"), ["x=3"]);
 
     let safe = step_of_solution(6, Kind::Protection);
+    assert!(safe.cell("S5", 1).is_some_and(|cell| cell.words.starts_with("x=3, term 2")));
     for voter in ["S1", "S2", "S3"] {
-        assert_eq!(writes(&safe, voter), ["x=2", "y=1"]);
-        assert!(log(&safe, voter)[1].term > log(&safe, "S5")[0].term);
-    }
-}
-
-#[test]
-fn no_edition_of_the_disk_attack_speaks_of_pre_votes() {
-    let linked = follow_link("#attack=07-on-disk&moves=200-crash-3_400-cut-1-2_600-restart-3");
-    let before_restart = after(linked, [ploy(AttackAction::Back)]);
-    let mut roles = before_restart.run.view.servers.iter().map(|server| server.role);
-    assert!(roles.any(|role| role == Some(raftarium_sim::core::Role::PreCandidate)));
-
-    for state in stops(numbered(7, "")).iter().chain([&before_restart]) {
-        assert!(!attack_as_html(state).contains("pre-"));
+        assert_eq!(safe.writes(voter), ["x=2", "y=1"]);
+        assert!(safe.cell(voter, 2).is_some_and(|cell| cell.words.starts_with("y=1, term 3")));
     }
 }

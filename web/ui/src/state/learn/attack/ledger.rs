@@ -1,238 +1,224 @@
-//! The receipts of the clients above the logs of the servers, as a picture of logs.
+//! What an attack adds to the logs of the stage: a row with the writes that were saved, and marks on some entries.
 //!
-//! The table has a few columns: first those that the damage or the [`Topic`] needs, and then the most telling others.
-//! The topic also decides the small words at each entry and each server. Red comes only from the [`Harm`].
+//! Red comes only from the [`Harm`], and a ring only from the displayed step of the decision.
 
-use raftarium_sim::core::{LogIndex, Mistake};
-use raftarium_sim::levels::{self, Receipt, entry_at, receipts, telling_indexes};
-use raftarium_sim::notation::{Cell, Commitment, Deleted, Picture, Row, Tile};
-use raftarium_sim::{EntryView, Op, ServerView, View, World};
+use raftarium_sim::core::{EntryId, LogIndex, NodeId};
+use raftarium_sim::levels::{self, Compared, Receipt, entry_at, receipts};
+use raftarium_sim::notation::{Cell, Column, Commitment, Deleted, Remark, Row, Tile};
+use raftarium_sim::{EntryView, ServerView, View, World};
 
-use crate::facts::names::{is_candidate, leader};
-use crate::facts::slip::has;
+use crate::facts::promise::has;
 use crate::picture::logs::cluster;
-use crate::state::learn::attack::damage::{Damage, Harm, first_copy, server};
-use crate::state::learn::attack::{Attack, Stage, Topic};
+use crate::state::learn::attack::damage::{Damage, Harm, server};
+use crate::state::learn::attack::explanation::Kind;
+use crate::state::learn::attack::{Attack, Topic};
 
-/// The number of entries that each log shows.
-const COLUMNS: usize = 4;
-
-/// The table of one moment.
-pub(crate) struct Ledger<'a> {
-    attack: &'a Attack,
-    view: &'a View,
-    world: &'a World,
-    damage: Option<&'a Damage>,
-    /// Newest first. A receipt is lost if the leader of the damage lacks its write.
-    receipts: Vec<Receipt>,
+/// The additions to the logs at one moment.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Ledger {
+    /// The writes for which a client has heard "saved", newest first.
+    saved: Vec<Saved>,
+    marks: Vec<EntryMark>,
+    remarks: Vec<ServerRemark>,
+    /// The index that must stay visible in long logs.
+    pub(crate) subject: Option<LogIndex>,
 }
 
-impl<'a> Ledger<'a> {
-    pub(crate) fn new(attack: &'a Attack, view: &'a View, world: &'a World) -> Self {
-        let damage = attack.shown_damage();
-        let forgetful = damage.and_then(|damage| match damage.harm {
-            Harm::Lost { leader, .. } => server(&damage.view, leader),
-            _ => None,
-        });
+#[derive(Debug, PartialEq)]
+struct Saved {
+    entry: EntryId,
+    text: String,
+    is_broken: bool,
+}
 
-        let mut receipts = receipts(view);
-        for receipt in &mut receipts {
-            receipt.is_lost = forgetful.is_some_and(|leader| lacks(leader, receipt));
-        }
-        Self { attack, view, world, damage, receipts }
-    }
+/// A mark at one place of one log.
+#[derive(Debug, PartialEq)]
+struct EntryMark {
+    server: NodeId,
+    index: LogIndex,
+    kind: MarkKind,
+}
 
-    /// Returns the row of the receipts, and below it the logs.
-    pub(crate) fn picture(&self) -> Picture {
-        let indexes = self.indexes();
-        let receipts = indexes.iter().map(|&index| Cell::new(index, self.receipt(index))).collect();
-        let mut rows = vec![Row { name: "Receipts".to_owned(), cells: receipts, ..Row::default() }];
+#[derive(Debug, PartialEq)]
+enum MarkKind {
+    Harmed,
+    /// The decision is about this entry.
+    Compared,
+    /// The number that the client has given to the request in this entry.
+    Request(u64),
+    /// This saved write was here.
+    Erased(String),
+}
 
-        for server in &self.view.servers {
-            let mut row = log_row(self.view, server, &indexes);
-            row.facts.extend(self.note(server));
-            for cell in &mut row.cells {
-                cell.deleted = self.erased(server, cell.index);
-                if let (Some(tile), Some(entry)) = (&mut cell.tile, entry_at(server, cell.index)) {
-                    tile.is_harmed = self.is_harmed(entry);
-                    self.annotate(tile, server, entry);
+#[derive(Debug, PartialEq)]
+struct ServerRemark {
+    server: NodeId,
+    remark: Remark,
+}
+
+impl Ledger {
+    pub(crate) fn new(attack: &Attack, view: &View, world: &World) -> Self {
+        let saved = saved(attack.shown_damage(), view);
+        let mut ledger = Self { subject: subject(attack, &saved), saved, marks: Vec::new(), remarks: Vec::new() };
+
+        for server in &view.servers {
+            if let Some(damage) = attack.shown_damage() {
+                ledger.mark_damage(damage, server);
+            }
+            for entry in &server.log {
+                if is_compared(attack, server, entry.id) {
+                    ledger.add(server, entry, MarkKind::Compared);
+                }
+                if attack.topic() == Topic::Requests
+                    && let Some(number) = world.request_in(entry.id).and_then(|request| request.sequence)
+                {
+                    ledger.add(server, entry, MarkKind::Request(number.0));
                 }
             }
-            rows.push(row);
+            ledger.remarks.extend(remark(attack, server).map(|remark| ServerRemark { server: server.id, remark }));
         }
-        Picture::new(&indexes, rows)
+        ledger
     }
 
-    /// Returns the indexes of the columns, in order. They stay the same while a loss plays out.
-    fn indexes(&self) -> Vec<LogIndex> {
-        let view = self.damage.map_or(self.view, |damage| &damage.view);
-        let mut wanted = self.indexes_of_damage();
-        wanted.extend(self.indexes_of_topic(view));
-        columns(wanted, view)
-    }
-
-    /// Returns the places of the damage. With the rule, people look for the same places.
-    fn indexes_of_damage(&self) -> Vec<LogIndex> {
-        let is_compared = matches!(self.attack.stage, Stage::WithoutRule | Stage::WithRule | Stage::Rule);
-        let Some(damage) = self.damage.or(self.attack.damage.as_deref().filter(|_| is_compared)) else {
-            return Vec::new();
-        };
-
-        match &damage.harm {
-            Harm::Lost { receipt, .. } if self.damage.is_some() => {
-                let fallback = damage.fallback(&damage.view).map(|entry| entry.id.index);
-                [receipt.entry.index].into_iter().chain(fallback).collect()
+    /// Marks the entries of a log that the damage concerns, and the saved writes that the log has lost since.
+    fn mark_damage(&mut self, damage: &Damage, now: &ServerView) {
+        for entry in &now.log {
+            if damage.harms(entry.id) || self.is_lost(damage, entry.id) {
+                self.add(now, entry, MarkKind::Harmed);
             }
-            Harm::Lost { receipt, .. } => {
-                // A retry puts the write at another index.
-                let retried = self.receipts.iter().find(|other| other.write == receipt.write);
-                vec![retried.unwrap_or(receipt).entry.index]
+        }
+
+        let Some(before) = server(&damage.view, now.id) else { return };
+        for entry in &before.log {
+            let is_kept = entry_at(now, entry.id.index).is_some_and(|kept| kept.id == entry.id);
+            if let Some(write) = &entry.op
+                && !is_kept
+                && self.is_lost(damage, entry.id)
+            {
+                self.add(now, entry, MarkKind::Erased(write.to_string()));
             }
-            &Harm::Differ { index, .. } => vec![index],
-            &Harm::Twice { first, second, .. } => vec![first, second],
-            Harm::TwoLeaders { .. } | Harm::Other(_) => Vec::new(),
         }
     }
 
-    fn indexes_of_topic(&self, view: &View) -> Option<LogIndex> {
-        let entries = view.servers.iter().flat_map(|server| &server.log);
-        let is_needed = |entry: &&EntryView| match self.attack.topic() {
-            Topic::Members => entry.membership.is_some(),
-            Topic::Disk => !entry.durable,
-            Topic::Copies | Topic::Votes | Topic::Terms | Topic::Requests => false,
-        };
-        entries.filter(is_needed).map(|entry| entry.id.index).max()
+    fn is_lost(&self, damage: &Damage, entry: EntryId) -> bool {
+        matches!(damage.harm, Harm::Lost { .. }) && self.saved.iter().any(|it| it.is_broken && it.entry == entry)
     }
 
-    /// Returns the write that a client knows to be confirmed at an index.
-    fn receipt(&self, index: LogIndex) -> Option<Tile> {
-        let here = || self.receipts.iter().filter(|receipt| receipt.entry.index == index);
-        let receipt = here().find(|receipt| receipt.is_lost).or_else(|| here().next())?;
+    fn add(&mut self, server: &ServerView, entry: &EntryView, kind: MarkKind) {
+        self.marks.push(EntryMark { server: server.id, index: entry.id.index, kind });
+    }
+
+    /// Adds the marks to a cell in the log of `server`.
+    pub(crate) fn mark(&self, server: NodeId, cell: &mut Cell) {
+        for mark in self.marks.iter().filter(|mark| mark.server == server && mark.index == cell.index) {
+            match (&mark.kind, &mut cell.tile) {
+                (MarkKind::Erased(write), _) => cell.deleted = Some(Deleted { text: write.clone(), is_harmed: true }),
+                (MarkKind::Harmed, Some(tile)) => tile.is_harmed = true,
+                (MarkKind::Compared, Some(tile)) => tile.is_chosen = true,
+                (MarkKind::Request(number), Some(tile)) => tile.command = format!("{} #{number}", tile.command),
+                (_, None) => {}
+            }
+        }
+    }
+
+    /// Returns the words after the log of `server`.
+    pub(crate) fn remark(&self, server: NodeId) -> Option<Remark> {
+        Some(self.remarks.iter().find(|own| own.server == server)?.remark.clone())
+    }
+
+    /// Returns the row that has each saved write above its entry.
+    pub(crate) fn saved_row(&self, columns: &[Column]) -> Row {
+        let cells = columns.iter().map(|column| Cell::new(column.index, self.saved_at(column.index)));
+        Row { name: "saved".to_owned(), cells: cells.collect(), ..Row::default() }
+    }
+
+    fn saved_at(&self, index: LogIndex) -> Option<Tile> {
+        // If two writes were saved at one index, the broken promise is the news.
+        let here = || self.saved.iter().filter(|saved| saved.entry.index == index);
+        let saved = here().find(|saved| saved.is_broken).or_else(|| here().next())?;
         Some(Tile {
-            term: receipt.entry.term,
-            command: receipt.write.clone(),
+            term: saved.entry.term,
+            command: saved.text.clone(),
             commitment: Commitment::Receipt,
-            is_harmed: receipt.is_lost,
+            is_harmed: saved.is_broken,
             ..Tile::default()
         })
     }
-
-    /// Returns the fact about a server that the topic needs.
-    fn note(&self, server: &ServerView) -> Option<String> {
-        match self.attack.topic() {
-            Topic::Copies | Topic::Disk => None,
-            Topic::Votes => Some(server.vote.map_or_else(|| "no vote".to_owned(), |id| format!("voted for {id}"))),
-            Topic::Terms => Some(format!("in term {}", server.term)),
-            Topic::Requests => Some(levels::holds(server)).filter(|it| !it.is_empty()).map(|it| format!("has {it}")),
-            Topic::Members => Some(format!("uses {}", cluster::voters(&server.membership))),
-        }
-    }
-
-    /// Returns the confirmed write that the loss has erased from a log at this index.
-    fn erased(&self, of: &ServerView, index: LogIndex) -> Option<Deleted> {
-        let before = entry_at(server(&self.damage?.view, of.id)?, index)?;
-        let is_kept = entry_at(of, index).is_some_and(|now| now.id == before.id);
-        if is_kept || !self.is_lost(before) {
-            return None;
-        }
-        Some(Deleted { text: before.op.as_ref()?.to_string(), is_harmed: true })
-    }
-
-    fn is_lost(&self, entry: &EntryView) -> bool {
-        self.receipts.iter().any(|receipt| receipt.is_lost && receipt.entry == entry.id)
-    }
-
-    /// Adds the fact about an entry that the topic needs.
-    fn annotate(&self, tile: &mut Tile, of: &ServerView, entry: &EntryView) {
-        match self.attack.topic() {
-            Topic::Disk => tile.note = (!entry.durable).then_some("memory"),
-            Topic::Requests => {
-                if let Some(number) = self.world.request_in(entry.id).and_then(|request| request.sequence) {
-                    tile.command = format!("{} #{}", tile.command, number.0);
-                    tile.note = first_copy(of, entry, self.world).map(|_| "again");
-                }
-            }
-            Topic::Copies | Topic::Votes | Topic::Terms | Topic::Members => {}
-        }
-    }
-
-    fn is_harmed(&self, entry: &EntryView) -> bool {
-        self.is_lost(entry) || self.damage.is_some_and(|damage| damage.harms(entry.id))
-    }
-
-    /// Tells which harm the red entries show, or else what the topic adds to the table.
-    pub(crate) fn caption(&self) -> Option<String> {
-        self.caption_of_harm().or_else(|| self.caption_of_topic().map(str::to_owned))
-    }
-
-    fn caption_of_harm(&self) -> Option<String> {
-        let damage = self.damage?;
-        let is_stored = |receipt: &Receipt| self.view.servers.iter().any(|server| has(server, receipt));
-        // The newest leader prevails only if servers refuse older terms. Otherwise, the leaders race.
-        let terms_decide = self.attack.mistake() != Some(Mistake::ObeyEarlierTerms);
-        let is_unrivalled = |id| terms_decide && leader(&damage.view).is_some_and(|newest| newest.id == id);
-
-        Some(match &damage.harm {
-            Harm::Lost { .. } if !self.receipts.iter().any(|receipt| receipt.is_lost && is_stored(receipt)) => {
-                "Red: confirmed, and erased.".to_owned()
-            }
-            Harm::Lost { leader, .. } if damage.spreads() && is_unrivalled(*leader) => {
-                "Red: the leader is missing it, and will erase it.".to_owned()
-            }
-            Harm::Lost { leader, .. } => format!("Red: confirmed, but {leader} is missing it."),
-            Harm::Differ { odd, .. } => format!("Red: {odd} keeps a wrong entry."),
-            Harm::Twice { .. } => "Red: the same request again.".to_owned(),
-            Harm::TwoLeaders { .. } | Harm::Other(_) => return None,
-        })
-    }
-
-    fn caption_of_topic(&self) -> Option<&'static str> {
-        match self.attack.topic() {
-            Topic::Copies => Some("Each row shows the writes that one server has stored."),
-            Topic::Disk => Some("A crash erases the memory, but not the disk."),
-            Topic::Requests => Some("The client gives each request a number."),
-            Topic::Members => Some("A list of members is an entry, too."),
-            _ if self.view.servers.iter().any(has_retry) => Some("Dashed: not committed yet, so the client retries."),
-            Topic::Votes | Topic::Terms => None,
-        }
-    }
 }
 
-/// Returns the indexes of a table, in order: the `wanted` ones, and as many telling ones as fit.
-pub(super) fn columns(mut wanted: Vec<LogIndex>, view: &View) -> Vec<LogIndex> {
-    for index in (COLUMNS - 1..=COLUMNS + 1).flat_map(|most| telling_indexes(view, most)) {
-        // A no-op, or the start of a client's session, tells nothing.
-        let mut entries = view.servers.iter().filter_map(|server| entry_at(server, index));
-        if entries.any(|entry| entry.op.is_some() || entry.membership.is_some()) {
-            wanted.push(index);
-        }
+/// Returns the saved writes. Those that the damage concerns are broken.
+fn saved(damage: Option<&Damage>, view: &View) -> Vec<Saved> {
+    let mut saved = Vec::new();
+    for receipt in receipts(view) {
+        let is_broken = damage.is_some_and(|damage| match damage.harm {
+            Harm::Lost { leader, .. } => server(&damage.view, leader).is_some_and(|leader| lacks(leader, &receipt)),
+            _ => damage.follows(receipt.entry),
+        });
+        saved.push(Saved { entry: receipt.entry, text: receipt.write, is_broken });
     }
 
-    let mut chosen = Vec::new();
-    for index in wanted {
-        if chosen.len() < COLUMNS && index > LogIndex::ZERO && !chosen.contains(&index) {
-            chosen.insert(chosen.partition_point(|other| *other < index), index);
-        }
+    // The client has heard nothing about a request that counts twice, but the promise to count it once is broken.
+    if let Some(Damage { harm: Harm::Twice { .. }, followed: Some(followed), .. }) = damage {
+        saved.insert(0, Saved { entry: followed.entry, text: "twice".to_owned(), is_broken: true });
     }
-    chosen
+    saved
 }
 
-/// Returns the log of a server. Only a leader or a crashed server has its role beside it: the ring shows elections.
-pub(super) fn log_row(view: &View, server: &ServerView, indexes: &[LogIndex]) -> Row {
-    let mut row = cluster::row(view, server, indexes);
-    if is_candidate(server) {
-        row.facts.clear();
-    }
-    row
-}
-
-/// Whether a leader lacks a confirmed write. It has those in its snapshot, and those that it confirms itself later.
+/// Whether a leader lacks a saved write. It has those in its snapshot, and those that it commits itself later.
 fn lacks(leader: &ServerView, receipt: &Receipt) -> bool {
     receipt.entry.index > leader.base.index && receipt.entry.term != leader.term && !has(leader, receipt)
 }
 
-/// Whether a log ends with two copies of a write that isn't committed.
-fn has_retry(server: &ServerView) -> bool {
-    let mut open = server.log.iter().rev().take_while(|entry| !entry.committed).map(|entry| entry.op.as_ref());
-    open.next().is_some_and(|last| matches!(last, Some(Op::Put { .. })) && open.next() == Some(last))
+/// Returns the index of the write that the attack follows. With the rule, a retry can put that write at another index.
+fn subject(attack: &Attack, saved: &[Saved]) -> Option<LogIndex> {
+    let followed = attack.damage.as_ref()?.followed.as_ref()?;
+    let entry = saved.iter().rfind(|saved| saved.text == followed.name).map_or(followed.entry, |saved| saved.entry);
+    Some(entry.index)
+}
+
+/// Whether the displayed step of the decision is about this entry of a server.
+fn is_compared(attack: &Attack, owner: &ServerView, entry: EntryId) -> bool {
+    let (Some(step), Some(decision), Some(damage)) = (attack.shown_step(), &attack.decision, &attack.damage) else {
+        return false;
+    };
+
+    let is_deciding = owner.id == decision.server;
+    match (step.kind, &decision.compared) {
+        (Kind::With | Kind::Protection, _) => damage.follows(entry),
+        (Kind::Danger, _) => damage.rival() == Some(owner.id) && owner.log.last().is_some_and(|last| last.id == entry),
+        (
+            Kind::Check,
+            &Compared::Previous { leader: sender, theirs, ours, .. }
+            | &Compared::Logs { candidate: sender, theirs, ours, .. },
+        ) => owner.id == sender && entry == theirs || is_deciding && entry == ours,
+        (Kind::Check, &Compared::Request { entry: retry, first, .. }) => is_deciding && [first, retry].contains(&entry),
+        (Kind::Check, Compared::Copies { entry: counted, copies }) => {
+            entry == *counted && copies.counted.contains(&owner.id)
+        }
+        (Kind::Check, other) => is_deciding && other.entry() == Some(entry),
+    }
+}
+
+/// Returns the fact about a server that the attack is about, if the picture doesn't show it anywhere else.
+fn remark(attack: &Attack, server: &ServerView) -> Option<Remark> {
+    let (text, abridged) = match attack.topic() {
+        // The card of a decision hides the ring and the meter, which show the votes.
+        Topic::Votes if attack.shown_step().is_some() => {
+            let vote = server.vote?;
+            (format!("voted for {vote}"), format!("for {vote}"))
+        }
+        Topic::Disk if server.log.last().is_some_and(|entry| !entry.durable) => {
+            ("only in memory".to_owned(), "memory".to_owned())
+        }
+        Topic::Requests => {
+            let value = Some(levels::holds(server)).filter(|value| !value.is_empty())?;
+            (format!("has {value}"), value)
+        }
+        Topic::Members => {
+            let members = cluster::voters(&server.membership);
+            (format!("counts {members}"), members)
+        }
+        Topic::Votes | Topic::Disk | Topic::Other => return None,
+    };
+    Some(Remark { text, abridged: Some(abridged), is_result: false })
 }

@@ -2,15 +2,15 @@
 //!
 //! An attack is a row of [stages](Stage). Time stops at the end of each one, and people go on or back. `strike` has the
 //! moves of an open attack, and [`aftermath`](crate::state::learn::attack::aftermath) the steps between the stages. The other files
-//! only read: they describe the damage, the decision, the logs, the progress of an attack, and the reason for a move.
+//! only read: they describe the damage, the decision, the marks in the logs, a dead end, and the reason for a move.
 
 pub(crate) mod aftermath;
 pub(crate) mod damage;
+mod dead_end;
 pub(crate) mod explanation;
 #[cfg(test)]
 mod following_tests;
 pub(crate) mod ledger;
-pub(crate) mod news;
 pub(crate) mod reasons;
 #[cfg(test)]
 mod screen;
@@ -23,32 +23,20 @@ mod tests;
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, Mistake, NodeId, Term};
+use raftarium_sim::View;
+use raftarium_sim::core::{Instant, Mistake};
 use raftarium_sim::levels::{Decision, Level, LevelError, Move, Moves, TimedMove, Tools};
-use raftarium_sim::{View, levels};
 
 use self::damage::Damage;
 use self::explanation::Step;
 pub(crate) use self::strike::Prey;
-use crate::facts::names::leader;
-use crate::facts::progress::{EXAM, LESSONS, Progress};
-use crate::facts::slip::{Promise, Slip};
+use crate::facts::promise::Promise;
 use crate::state::{Shelf, Wanted};
 
-/// The name of the level for people who have never heard of Raft.
-const FIRST_LEVEL: &str = "01-make-it-lie";
-
-/// The simulated time per second. A message then takes a quarter of a second, and an election several seconds.
-const PER_SECOND: Duration = Duration::from_millis(40);
-/// Without a move for this simulated time, the clock is [`CALM`] times slower. So terms stay small while people read.
+/// Without a move for this simulated time, the clock slows down to [`IDLE`]. So terms stay small while people read.
 const READING: Duration = Duration::from_millis(320);
-const CALM: u32 = 8;
-/// People who only watch need no time to aim, so their clock is this many times faster.
-const WATCHING: u32 = 3;
-/// The longest time in which the page repeats a run, in seconds.
-const REPEAT_MAX: u32 = 8;
-/// The time in which a loss plays out, in seconds.
-const LOSS: u32 = 3;
+/// The simulated time per second.
+const IDLE: Duration = Duration::from_millis(5);
 
 /// An attack on the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,8 +48,8 @@ pub(crate) struct Attack {
     pub(crate) name: Option<String>,
     pub(crate) moves: Moves,
     pub(crate) by: By,
-    /// The number of visible hints.
-    pub(crate) hints: usize,
+    /// The position of the displayed hint.
+    pub(crate) hint: Option<usize>,
     pub(crate) stage: Stage,
     /// Whether the time has reached the [end](Self::ends) of the stage.
     pub(crate) is_over: bool,
@@ -69,9 +57,8 @@ pub(crate) struct Attack {
     pub(crate) waits_for: Option<Prey>,
     /// A lost message that does no harm. A link can't have such a move, so the attack ends with it.
     missed: Option<Prey>,
-    start: Start,
-    /// The term of the leader at the last move.
-    led: Term,
+    /// Whether the steps of the level have cut the network.
+    pub(crate) has_cuts_at_first: bool,
     /// `None` until the cluster has broken a promise.
     pub(crate) damage: Option<Rc<Damage>>,
     /// `None` until people ask for it, or if the damage has none.
@@ -79,20 +66,6 @@ pub(crate) struct Attack {
     /// The steps that explain the decision, and the position of the displayed step.
     pub(crate) steps: Rc<[Step]>,
     pub(crate) step: usize,
-}
-
-/// The cluster at the beginning of an attack.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Start {
-    leader: Option<Reign>,
-    has_cuts: bool,
-}
-
-/// A leader and its term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Reign {
-    server: NodeId,
-    term: Term,
 }
 
 /// The attacker.
@@ -115,27 +88,22 @@ pub(crate) enum Stage {
     Before(usize),
     /// The moment at which the cluster breaks its promise.
     Damage,
-    /// The consequence of the damage, in large.
+    /// The consequence of the damage. A damage that doesn't spread has no such stage.
     Loss,
     /// The moment at which the rule would have prevented the damage, in several steps.
     Decision,
-    /// The run from the decision up to the damage.
-    WithoutRule,
-    /// The same run, in which the rule decides.
+    /// The run from the decision on, with the rule and its reason.
     WithRule,
-    /// The end of that run, with the rule and its reason.
-    Rule,
 }
 
-/// The part of Raft that a level is about. The picture draws it.
+/// The part of Raft that a level is about. The logs have remarks about it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Topic {
-    Copies,
     Votes,
-    Terms,
     Disk,
     Requests,
     Members,
+    Other,
 }
 
 /// A level that is ready to be attacked.
@@ -183,14 +151,13 @@ pub(crate) enum AttackAction {
     Skip,
     /// Starts the level again.
     Restart,
+    /// Shows the next hint, and after the last one none.
     Hint,
     /// Goes to the end of the stage, to the next stage, or to the next station of the path. In an open attack, shows
-    /// the solution, or gives up if there is none.
+    /// the solution, or goes on if there is none.
     Next,
     /// Goes to the end of the previous stage.
     Back,
-    /// Plays one side of the decision.
-    Play(Stage),
 }
 
 impl Attack {
@@ -201,13 +168,12 @@ impl Attack {
             name: None,
             moves: Moves::default(),
             by: By::You,
-            hints: 0,
+            hint: None,
             stage: Stage::Open,
             is_over: false,
             waits_for: None,
             missed: None,
-            start: Start::default(),
-            led: Term(0),
+            has_cuts_at_first: false,
             damage: None,
             decision: None,
             steps: Rc::default(),
@@ -230,34 +196,36 @@ impl Attack {
 
     /// Remembers `view` as the cluster before the first move.
     pub(in crate::state) fn started_at(self, view: &View) -> Self {
-        let leader = leader(view).map(|leader| Reign { server: leader.id, term: leader.term });
-        Self { start: Start { leader, has_cuts: !view.cuts.is_empty() }, ..self }
+        Self { has_cuts_at_first: !view.cuts.is_empty(), ..self }
     }
 
     /// Returns the same level before any move.
     pub(in crate::state) fn afresh(&self) -> Self {
-        let Self { level, current, name, hints, .. } = self.clone();
-        Self { name, hints, ..Self::new(current.unwrap_or(level)) }
+        let Self { level, current, name, hint, .. } = self.clone();
+        Self { name, hint, ..Self::new(current.unwrap_or(level)) }
     }
 
-    /// Returns the classes of the page.
-    pub(crate) const fn class(&self) -> &'static str {
-        match self.stage {
-            Stage::Open => "attacking open",
-            Stage::Decision => "attacking deciding",
-            Stage::Before(_) | Stage::Damage | Stage::Loss | Stage::WithoutRule | Stage::WithRule | Stage::Rule => {
-                "attacking"
-            }
-        }
+    pub(in crate::state) fn show_next_hint(&mut self) {
+        let next = self.hint.map_or(0, |shown| shown + 1);
+        self.hint = (next < self.level.hints.len()).then_some(next);
     }
 
     /// Whether Next leaves the attack.
     pub(crate) fn is_finished(&self) -> bool {
         match self.stage {
             Stage::Open => self.fewest().is_none(),
-            Stage::Loss => self.is_over && self.level.off.is_none(),
-            Stage::Rule => true,
-            Stage::Before(_) | Stage::Damage | Stage::Decision | Stage::WithoutRule | Stage::WithRule => false,
+            Stage::Damage | Stage::Loss => self.has_lied() && self.level.off.is_none(),
+            Stage::WithRule => self.is_over,
+            Stage::Before(_) | Stage::Decision => false,
+        }
+    }
+
+    /// Whether the displayed moment shows the whole damage.
+    pub(crate) fn has_lied(&self) -> bool {
+        match self.stage {
+            Stage::Damage => self.damage.as_ref().is_some_and(|damage| !damage.spreads()),
+            Stage::Loss => self.is_over,
+            Stage::Open | Stage::Before(_) | Stage::Decision | Stage::WithRule => false,
         }
     }
 
@@ -269,14 +237,13 @@ impl Attack {
     pub(crate) fn topic(&self) -> Topic {
         use Mistake::*;
         match self.mistake() {
-            Some(CommitWithoutMajority) => Topic::Copies,
             Some(WinWithoutMajority | VoteBeforeDurable | CountVotesOfEarlierTerms | TakeHigherTermForVote) => {
                 Topic::Votes
             }
             Some(AcknowledgeBeforeFsync | AcknowledgeBeforeTermDurable) => Topic::Disk,
             Some(RetryWithoutSession) => Topic::Requests,
             Some(ConfigurationOnApply | ChangeBeforeTermCommitted | LeaveJointTwice) => Topic::Members,
-            _ => Topic::Terms,
+            _ => Topic::Other,
         }
     }
 
@@ -304,29 +271,14 @@ impl Attack {
         &self.moves.0[..made]
     }
 
-    pub(crate) fn is_first_level(&self) -> bool {
-        self.name.as_deref() == Some(FIRST_LEVEL)
-    }
-
-    /// Whether the first level waits for its first move. The picture then shows the gesture, and no logs.
-    pub(crate) fn is_first_look(&self) -> bool {
-        self.is_first_level() && self.moves.0.is_empty()
-    }
-
-    /// Whether the steps of the level have cut the network.
-    pub(crate) const fn has_cuts_at_first(&self) -> bool {
-        self.start.has_cuts
-    }
-
-    /// Whether the pictures leave out all terms of Raft except "leader", for people who have never heard of it.
-    pub(crate) fn is_plain(&self) -> bool {
-        self.topic() == Topic::Copies
+    /// Whether the attack is open, and people have not done anything yet.
+    pub(crate) fn is_untouched(&self) -> bool {
+        self.stage == Stage::Open && self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none()
     }
 
     /// Whether the clock waits until people choose a message to lose. The client has only a few requests.
     pub(in crate::state) fn waits_for_choice(&self) -> bool {
-        let is_untouched = self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none();
-        self.stage == Stage::Open && self.offers_prey() && is_untouched
+        self.offers_prey() && self.is_untouched()
     }
 
     /// Returns the displayed step of the decision.
@@ -351,30 +303,12 @@ impl Attack {
 
     /// Returns the damage, if the displayed moment has it.
     pub(crate) fn shown_damage(&self) -> Option<&Damage> {
-        let is_shown =
-            matches!(self.stage, Stage::Damage | Stage::Loss) || self.stage == Stage::WithoutRule && self.is_over;
-        self.damage.as_deref().filter(|_| is_shown)
+        self.damage.as_deref().filter(|_| matches!(self.stage, Stage::Damage | Stage::Loss))
     }
 
-    /// Returns the promise that the attack has broken, or else the promise of a receipt.
+    /// Returns the promise that the attack has broken, or else the promise that a saved write stays.
     pub(crate) fn promise(&self) -> Promise {
-        self.damage.as_ref().map_or(Promise::Receipt, |damage| damage.harm.promise())
-    }
-
-    /// Returns the slip of the displayed moment.
-    pub(crate) fn slip(&self, view: &View) -> Slip {
-        let kept = self.promise().kept(view);
-        match self.shown_damage() {
-            Some(damage) => damage.slip(kept, view, self.stage),
-            // In a level from elsewhere, the rule may not be enough.
-            None if matches!(self.stage, Stage::WithRule | Stage::Rule) && levels::torn(view).is_some() => {
-                Slip { verdict: "✗ broken".to_owned(), is_torn: true, ..kept }
-            }
-            None => match self.damage.as_deref().and_then(Damage::receipt) {
-                Some(write) if !matches!(self.stage, Stage::Before(_)) => Slip::of_write(write, view),
-                _ => kept,
-            },
-        }
+        self.damage.as_ref().map_or(Promise::Saved, |damage| damage.harm.promise())
     }
 
     /// Returns the time at which the stage stops. `None` if it goes on until the cluster breaks its promise.
@@ -388,11 +322,10 @@ impl Attack {
         let damage = self.damage.as_ref()?;
         match self.stage {
             Stage::Open => None,
-            Stage::Before(_) | Stage::Damage | Stage::Decision | Stage::WithoutRule => Some(damage.at),
-            Stage::Loss => Some(damage.loss.until),
-            Stage::WithRule | Stage::Rule => {
-                Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until))
-            }
+            Stage::Before(_) | Stage::Damage => Some(damage.at),
+            Stage::Loss => Some(damage.loss.as_ref()?.until),
+            Stage::Decision => Some(self.shown_step()?.at),
+            Stage::WithRule => Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until)),
         }
     }
 
@@ -402,23 +335,12 @@ impl Attack {
         Some(self.level.at(timed.after.saturating_sub(Duration::from_micros(1))))
     }
 
-    /// Returns the time from which the runs with and without the rule play.
+    /// Returns the time from which the run with the rule plays.
     pub(in crate::state) fn parts(&self) -> Instant {
         /// People see the message arrive that leads to the decision.
         const RUN_UP_MICROS: u64 = 8_000;
         let before = |at: Instant| Instant::from_micros(at.as_micros().saturating_sub(RUN_UP_MICROS));
         self.decision.as_ref().map_or(self.level.begins, |decision| before(decision.at))
-    }
-
-    /// Returns the next station of the path: the tour after the first attack, the lesson of another attack, and
-    /// otherwise the next attack.
-    pub(crate) fn successor(&self, progress: &Progress) -> Wanted {
-        match self.level.number {
-            _ if self.is_first_level() => Wanted::tour(),
-            number @ 1.. if !progress.has_lesson(number) => Wanted::new(Shelf::Lessons, number.to_string()),
-            LESSONS => Wanted::new(Shelf::Lessons, EXAM.to_string()),
-            _ => Wanted { beside: 1, ..Wanted::new(Shelf::Attacks, self.name.clone().unwrap_or_default()) },
-        }
     }
 
     /// Returns the part of a link that repeats the moves.
@@ -434,17 +356,9 @@ impl Attack {
         Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
     }
 
-    /// Returns the simulated time per second of real time.
-    pub(crate) fn pace(&self, now: Instant) -> Duration {
-        let is_idle = self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none();
-        let since = |start: Instant| self.ends().map_or(Duration::ZERO, |end| end.since(start));
-
-        match (self.stage, &self.damage) {
-            (Stage::Open, _) if is_idle && now > self.level.begins + READING => PER_SECOND / CALM,
-            (Stage::Open, _) => PER_SECOND,
-            (Stage::Before(_), _) => (self.moves.last() / REPEAT_MAX).max(PER_SECOND * WATCHING),
-            (Stage::Loss, Some(damage)) => since(damage.at) / LOSS,
-            _ => (since(self.parts()) / REPEAT_MAX).max(PER_SECOND),
-        }
+    /// Returns the most simulated time for a frame that takes `real` time. `None` if only the shared pace decides.
+    pub(in crate::state) fn longest_frame(&self, now: Instant, real: Duration) -> Option<Duration> {
+        let is_idle = self.is_untouched() && now > self.level.begins + READING;
+        is_idle.then(|| IDLE.mul_f64(real.as_secs_f64()))
     }
 }

@@ -56,7 +56,7 @@ const fn purpose(mistake: Mistake, what: &Move, target: Target) -> Option<&'stat
     use Target::{NewerLeader, OnlyLeader, Others};
     Some(match (mistake, what, target) {
         (CommitWithoutMajority, Move::Cut(_), OnlyLeader) => {
-            "The leader will confirm the next write, although the others never get it. They no longer hear the leader, so they will choose a new leader."
+            "The leader will call the next write saved, although the others never get it. They no longer hear the leader, so they will elect a new one."
         }
         (WinWithoutMajority, Move::Cut(_), Others) => {
             "These servers will miss the next write. They no longer hear the leader, so they start an election, and their own votes are enough to win it."
@@ -83,7 +83,7 @@ const fn purpose(mistake: Mistake, what: &Move, target: Target) -> Option<&'stat
             "This leader would repair the [[log]] of any server that returns. The attack needs the [[entry]] that differs."
         }
         (CommitEarlierTerms, Move::Restart(_), _) => {
-            "This server's last entry has a higher [[term]] than the confirmed write. Its log therefore counts as more [[up to date]], and it can win the election."
+            "This server's last entry has a higher [[term]] than the saved write. Its log therefore counts as more [[up to date]], and it can win the election."
         }
         (AcknowledgeBeforeFsync, Move::Crash(_), Others) => {
             "This server has [[acknowledged|acknowledge]] the write, but has it only in memory. A crash erases that copy."

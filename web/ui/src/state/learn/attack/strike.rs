@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use raftarium_sim::core::{NodeId, Term};
+use raftarium_sim::core::NodeId;
 use raftarium_sim::levels::{Move, TimedMove, Torn, torn};
 use raftarium_sim::{Command, PacketAct, PacketKind, PacketView, View};
 
-use crate::facts::names::{is_cut_off, leader};
+use crate::facts::names::is_cut_off;
 use crate::state::learn::attack::damage::Damage;
 use crate::state::learn::attack::{Attack, Stage};
 
@@ -42,15 +42,17 @@ impl Attack {
     /// Returns the move for a click on a server.
     pub(in crate::state) fn move_on(&self, id: NodeId, view: &View) -> Move {
         let is_up = view.servers.iter().any(|server| server.id == id && server.role.is_some());
-        let tools = self.level.tools;
-        let only_cuts = tools.crash == Some(0) && tools.cut != Some(0);
-
-        match (is_up, only_cuts) {
+        match (is_up, self.cuts_by_click()) {
             (false, _) => Move::Restart(id),
             (true, false) => Move::Crash(id),
             (true, true) if is_cut_off(view, id) => Move::Heal,
             (true, true) => Move::Cut(vec![id]),
         }
+    }
+
+    /// Whether a click on a running server cuts it off, because the level allows no crash.
+    pub(crate) fn cuts_by_click(&self) -> bool {
+        self.level.tools.crash == Some(0) && self.level.tools.cut != Some(0)
     }
 
     pub(in crate::state) fn broken_promise(&self, view: &View) -> Option<Torn> {
@@ -61,10 +63,9 @@ impl Attack {
         })
     }
 
-    /// Records a move. `view` shows the cluster after it.
-    pub(in crate::state) fn add_move(&mut self, made: TimedMove, view: &View) {
+    /// Records a move.
+    pub(in crate::state) fn add_move(&mut self, made: TimedMove) {
         self.moves.0.push(made);
-        self.led = leader(view).map_or(Term(0), |leader| leader.term);
         self.waits_for = None;
     }
 

@@ -1,10 +1,14 @@
 //! The moves and the stages of an attack.
 
-use super::news::News;
+use raftarium_sim::core::NodeId;
+use raftarium_sim::levels;
+
 use super::screen::Screen;
 use super::*;
-use crate::fixture::{after, files, start};
+use crate::facts::progress::LESSONS;
+use crate::fixture::{after, attack_as_html, files, start};
 use crate::state::address::{Asked, parse};
+use crate::state::learn::tour::TOUR;
 use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction, Selection, Shelf, State};
 
 /// Returns the levels of the page with their names, in order.
@@ -61,24 +65,25 @@ fn an_attack_waits_at_the_damage_until_people_trigger_the_loss() {
     let won = after(after(waits, [ploy(AttackAction::Strike(Move::Heal))]), times(11, AttackAction::Skip));
     let later = after(Rc::clone(&won), [PlaybackAction::PlayOrPause.into(), PlaybackAction::Frame(9_000_000).into()]);
     assert_eq!((attack(&later).stage, later.playback.now), (Stage::Damage, won.playback.now));
-    assert!(Screen::of(&later).torn.is_none() && later.visitor.progress.has_attack(4));
+    assert!(Screen::of(&later).broken().is_empty() && later.visitor.progress.has_attack(4));
 
     let link = won.link(None).expect("a short link");
     let Ok(Asked::Lesson(wanted)) = parse(&link) else { panic!("{link}") };
     assert_eq!((&wanted.moves, wanted.moves_edition), (&attack(&won).moves, LevelEdition::Second));
-    assert!(Screen::of(&after(won, times(2, AttackAction::Next))).torn.is_some());
+    assert_eq!(Screen::of(&after(won, times(2, AttackAction::Next))).broken(), ["x=2"]);
 }
 
 #[test]
 fn the_trigger_names_each_thing_that_the_page_does() {
     for (number, trigger) in [
-        (1, "Heal the network, then send S2 any new write"),
-        (3, "Look closer"),
-        (6, "Restart S1 and S2, then let S5 update the others"),
-        (8, "Let all servers count"),
+        (1, Some("heal the network, then send S2 any new write")),
+        (3, None),
+        (6, Some("restart S1 and S2, then let S5 update the others")),
+        (8, Some("let all servers count")),
     ] {
         let last = stops(numbered(number, "")).pop().expect("a stop");
-        assert_eq!(attack(&last).damage.as_ref().expect("the damage").loss.trigger, trigger);
+        let loss = &attack(&last).damage.as_ref().expect("the damage").loss;
+        assert_eq!(loss.as_ref().map(|loss| loss.trigger.as_str()), trigger);
     }
 }
 
@@ -89,8 +94,9 @@ fn show_me_stops_at_each_move_and_back_returns_through_all_stages() {
         let mut stages: Vec<Stage> = stops.iter().map(|state| attack(state).stage).collect();
         stages.dedup();
         let moves = (0..level.solution.0.len()).map(Stage::Before);
-        let expected: Vec<_> =
-            moves.chain([Stage::Damage, Stage::Loss, Stage::Decision, Stage::WithRule, Stage::Rule]).collect();
+        let loss = (level.number != 3).then_some(Stage::Loss);
+        let expected =
+            Vec::from_iter(moves.chain([Stage::Damage]).chain(loss).chain([Stage::Decision, Stage::WithRule]));
         assert_eq!(stages, expected, "{name}");
 
         for (state, timed) in stops.iter().zip(&level.solution.0) {
@@ -115,14 +121,18 @@ fn show_me_stops_at_each_move_and_back_returns_through_all_stages() {
 fn both_sides_have_the_same_writes_with_the_same_numbers() {
     for (name, level) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
         let with = stops(open(&name, &level, Moves::default())).pop().expect("a stop");
-        let started = |stage| after(Rc::clone(&with), [ploy(AttackAction::Play(stage))]);
-        assert_eq!(started(Stage::WithRule).run.view.servers, started(Stage::WithoutRule).run.view.servers, "{name}");
+        let without = &attack(&with).damage.as_ref().expect("the damage").view;
+        let writes = |view: &View| view.requests.iter().map(|it| (it.id, it.op.clone())).collect::<Vec<_>>();
+        assert!(writes(without).starts_with(&writes(&with.run.view)), "{name}");
+        assert!(levels::torn(&with.run.view).is_none() && levels::torn(without).is_some(), "{name}");
 
-        let without = after(started(Stage::WithoutRule), [ploy(AttackAction::Skip)]);
-        let writes =
-            |state: &State| state.run.view.requests.iter().map(|it| (it.id, it.op.clone())).collect::<Vec<_>>();
-        assert!(writes(&without).starts_with(&writes(&with)), "{name}");
-        assert!(levels::torn(&with.run.view).is_none() && levels::torn(&without.run.view).is_some(), "{name}");
+        // The second run begins where the first one was at that time.
+        let started = after(with, [ploy(AttackAction::Back), ploy(AttackAction::Next)]);
+        let mut first =
+            raftarium_sim::Timeline::replay(attack(&started).damage.as_ref().expect("the damage").run.clone())
+                .expect("a valid run");
+        first.seek(started.playback.now);
+        assert_eq!(started.run.view.servers, first.view().servers, "{name}");
     }
 }
 
@@ -148,8 +158,8 @@ fn an_attack_without_a_decision_plays_again_with_the_rule() {
 fn each_level_draws_its_topic() {
     for (number, stop, words) in [
         (6, 0, "x=3, term 2"),
-        (7, 0, "x=2, term 1, memory"),
-        (8, 1, "x+1 #3, term 1, again"),
+        (7, 0, "x=2, term 1, committed, not"),
+        (8, 1, "x+1 #3, term 1"),
         (9, 0, "members 1 2 3,"),
     ] {
         let screen = Screen::of(&stops(numbered(number, ""))[stop]);
@@ -167,7 +177,7 @@ fn only_a_lost_answer_counts_twice() {
 
             let (shown, is_answer) = (attack(&state), prey == Prey::Answer);
             assert_eq!(shown.stage == Stage::Damage, is_answer, "{prey:?} after {skips}");
-            assert_eq!(matches!(shown.news(&state.run.view), Some(News::Setback(_))), !is_answer);
+            assert_eq!(shown.dead_end(&state.run.view).is_some(), !is_answer);
             assert!(shown.tools().are_used_up());
         }
     }
@@ -180,14 +190,58 @@ fn the_clock_waits_for_the_choice_of_a_message_and_a_late_choice_gets_a_reason()
     assert!(after(Rc::clone(&state), [ploy(AttackAction::Lose(Prey::Answer))]).playback.playing);
 
     let late = after(state, times(4, AttackAction::Skip));
-    assert!(matches!(attack(&late).news(&late.run.view), Some(News::Setback(_))));
-    assert!(!attack(&late).can_go_on(&late.run.view));
+    assert!(attack(&late).dead_end(&late.run.view).is_some());
 }
 
 #[test]
-fn the_opening_attack_leads_to_the_tour() {
-    let last = stops(numbered(1, "")).pop().expect("a stop");
-    assert_eq!(after(last, [ploy(AttackAction::Next)]).opening.wanted.as_deref(), Some(&Wanted::tour()));
+fn the_main_button_leads_through_each_attack_to_its_lesson_and_records_no_win() {
+    for number in 1..=LESSONS {
+        let mut state = numbered(number as usize, "");
+        let mut seen = Vec::new();
+        while state.opening.wanted.is_none() {
+            let sentences = Screen::of(&state).sentences;
+            assert!(!seen.contains(&sentences), "attack {number} shows {sentences:?} twice");
+            seen.push(sentences);
+            state = after(state, [ploy(AttackAction::Next)]);
+        }
+
+        let wanted = state.opening.wanted.as_deref().expect("the next station");
+        assert_eq!((wanted.shelf, wanted.name.parse()), (Shelf::Lessons, Ok(number)));
+        assert!(!state.visitor.progress.has_attack(number), "attack {number}");
+    }
+}
+
+#[test]
+fn only_a_visitor_without_the_tour_is_told_what_raft_is() {
+    let mut state = State::clone(&numbered(1, ""));
+    let explains = |state: &State| attack_as_html(&Rc::new(state.clone())).contains("Raft keeps the same data");
+    assert!(explains(&state));
+
+    Rc::make_mut(&mut state.visitor.progress).toured(TOUR, 0, true);
+    assert!(!explains(&state));
+}
+
+#[test]
+fn the_story_answers_a_move() {
+    let before = opened("");
+    let moved = after(Rc::clone(&before), [cut(&[2]), PlaybackAction::Frame(50_000).into()]);
+    assert_ne!(moved.run.headline.line.text, before.run.headline.line.text);
+
+    let has_story = |state| attack_as_html(state).contains("class=\"happening\"");
+    assert!(has_story(&moved) && !has_story(&before));
+}
+
+#[test]
+fn an_attack_replaces_the_announcement_of_the_previous_place() {
+    let (_, level) = levels().swap_remove(5);
+    let elected = after(start(), [crate::fixture::at(1_000)]);
+    assert!(!elected.news.told.is_empty());
+
+    let opened = after(elected, [OpenAction::OpenLevel(Box::new(OpenedLevel::new(level))).into()]);
+    assert_eq!(
+        Vec::from_iter(opened.news.told.iter().map(|told| &told.text)),
+        ["Attack: Four copies, and still lost?"]
+    );
 }
 
 #[test]
@@ -199,23 +253,19 @@ fn a_level_from_elsewhere_ends_at_the_map() {
 }
 
 #[test]
-fn the_last_level_can_be_given_up_at_once() {
-    let state = after(numbered(10, ""), [ploy(AttackAction::Next)]);
-    assert!(state.place.page() == Some(&Page::Sheet) && state.visitor.progress.has_attack(10));
-}
-
-#[test]
 fn numbers_stay_small_while_people_read() {
     let minute = after(opened(""), vec![PlaybackAction::Frame(100_000).into(); 600]);
     let value = |state: &State| levels::promise(&state.run.view).expect("a receipt")[2..].parse::<u32>().expect("x");
     assert_eq!(value(&minute), 1);
+    assert!(minute.playback.now < attack(&minute).level.begins + Duration::from_secs(1));
+
     let moved = after(minute, [cut(&[4, 5])]);
-    assert_eq!(moved.place.attack().map(|attack| attack.pace(moved.playback.now)), Some(PER_SECOND));
+    assert_eq!(attack(&moved).longest_frame(moved.playback.now, Duration::from_secs(1)), None);
 }
 
 #[test]
 fn tools_are_limited_and_repairs_are_not() {
-    let state = after(opened(""), [cut(&[4]), cut(&[5])]);
+    let state = after(numbered(2, ""), [cut(&[4]), cut(&[5])]);
     assert_eq!(attack(&state).moves.0.len(), 1);
     assert!(state.notice.as_ref().is_some_and(|notice| notice.text.contains("no cuts left")));
     let crash = Action::from(PanelAction::Select(Selection::Server(NodeId(2))));
@@ -227,7 +277,7 @@ fn tools_are_limited_and_repairs_are_not() {
 
 #[test]
 fn a_shared_attack_runs_by_itself() {
-    let state = after(opened("100-cut-4-5_600-heal"), vec![PlaybackAction::Frame(100_000).into(); 100]);
+    let state = after(opened("100-cut-4-5_600-heal"), vec![PlaybackAction::Frame(100_000).into(); 600]);
     assert_eq!(attack(&state).stage, Stage::Damage);
     assert_eq!((attack(&state).by, state.visitor.progress.has_attack(4)), (By::Link, false));
 }

@@ -21,16 +21,10 @@ pub(crate) enum Actor {
 /// The meaning of an arrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Arrow {
-    Entries,
-    Accepted,
     Rejected,
-    VoteRequest,
-    Vote,
     VoteRefused,
     /// No message leaves yet.
     Wait,
-    /// A server takes another role.
-    Change,
 }
 
 /// A compared value.

@@ -1,22 +1,19 @@
 //! Explains the decision of an attack in a few steps, each with one idea.
 //!
-//! Every step has the same parts: a text, the logs of the servers, and one [`Card`] with a message or a comparison.
-//! The logs always come from a real run, and mark the write that the attack follows. `script` has the steps for each
-//! rule, `card` the parts of a card, and `logs` chooses the columns and the marks.
+//! Every step has a text, one [`Card`] with a message or a comparison, and a moment of a real run, whose logs stand
+//! beside the card. `script` has the steps for each rule, and `card` the parts of a card.
 
 pub(crate) mod card;
-mod logs;
 mod script;
 
 use std::time::Duration;
 
 use raftarium_sim::core::{EntryId, Instant, NodeId};
 use raftarium_sim::levels::{Decision, entry_at};
-use raftarium_sim::notation::Picture;
 use raftarium_sim::{ClientId, Command, Op, Run, Timeline, View};
 
 use self::card::Card;
-use crate::state::learn::attack::damage::{Damage, Harm, followed_by, server};
+use crate::state::learn::attack::damage::{Damage, followed_by, server};
 
 /// The time for a write to reach the leader and its followers, and for their replies to return.
 const ROUND_TRIP: Duration = Duration::from_millis(60);
@@ -28,17 +25,17 @@ pub(crate) struct Step {
     pub(crate) title: String,
     pub(crate) body: String,
     pub(crate) card: Card,
-    pub(crate) logs: Picture,
+    /// The step shows this run at the moment `at`.
+    pub(crate) run: Run,
+    pub(crate) at: Instant,
 }
 
 /// The kinds of steps, in their order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    Situation,
     Check,
     /// Only for a check whose failure looks harmless.
     Danger,
-    Without,
     With,
     /// Only if the server's reaction doesn't yet show how the write is protected.
     Protection,
@@ -47,19 +44,17 @@ pub(crate) enum Kind {
 impl Kind {
     pub(crate) const fn heading(self) -> &'static str {
         match self {
-            Self::Situation => "Back to where it went wrong",
             Self::Check => "What the rule checks",
             Self::Danger => "Why that is dangerous",
-            Self::Without => "Without the rule",
             Self::With => "With the rule",
             Self::Protection => "Why the rule helps",
         }
     }
 }
 
-/// Returns the steps of a decision. There are at least four.
+/// Returns the steps of a decision. There are at least two.
 pub(super) fn explain(decision: &Decision, damage: &Damage) -> Vec<Step> {
-    let after = view_at(decision.with_rule.clone(), decision.at);
+    let after = view_at(&decision.with_rule, decision.at);
     let after = after.as_ref().unwrap_or(&decision.before);
     Explainer { decision, damage, id: decision.server, after }.steps()
 }
@@ -75,14 +70,9 @@ struct Explainer<'a> {
 }
 
 impl Explainer<'_> {
-    /// Returns a step with the logs of the moment that its kind is about.
+    /// Returns a step at the moment of the decision.
     fn step(&self, kind: Kind, title: String, body: &str, card: Card) -> Step {
-        let view = match kind {
-            Kind::Situation => &self.decision.before,
-            Kind::Without => &self.damage.view,
-            Kind::Check | Kind::Danger | Kind::With | Kind::Protection => self.after,
-        };
-        Step { kind, title, body: body.to_owned(), card, logs: self.logs(kind, view) }
+        Step { kind, title, body: body.to_owned(), card, run: self.decision.with_rule.clone(), at: self.decision.at }
     }
 
     /// Returns the write in an entry, such as `x=3`, or else its index.
@@ -91,30 +81,20 @@ impl Explainer<'_> {
         op.map_or_else(|| format!("entry {}", id.index), ToString::to_string)
     }
 
-    /// Returns the leader that is missing the followed write, in the run without the rule.
-    const fn rival(&self) -> Option<NodeId> {
-        if let Harm::Lost { leader, .. } = self.damage.harm { Some(leader) } else { None }
-    }
-
-    /// Returns the end of the run with the rule.
-    fn ending(&self) -> Option<View> {
-        view_at(self.decision.with_rule.clone(), self.decision.until)
-    }
-
-    /// Returns the cluster with the rule, after the deciding server has got and replicated one more write.
-    fn after_write(&self, op: Op) -> Option<View> {
+    /// Returns the run with the rule, in which the deciding server gets one more write.
+    fn with_write(&self, op: Op) -> Run {
         let Decision { with_rule, at, .. } = self.decision;
         let client = ClientId(with_rule.setup.clients);
         let commands = [Command::GiveUp { client }, Command::Request { client, server: Some(self.id), op }];
 
         let mut run = with_rule.clone();
         run.commands.retain(|timed| timed.at <= *at);
-        view_at(followed_by(&run, *at, commands.into_iter()), *at + ROUND_TRIP)
+        followed_by(&run, *at, commands.into_iter())
     }
 }
 
-fn view_at(run: Run, at: Instant) -> Option<View> {
-    let mut timeline = Timeline::replay(run).ok()?;
+fn view_at(run: &Run, at: Instant) -> Option<View> {
+    let mut timeline = Timeline::replay(run.clone()).ok()?;
     timeline.seek(at);
     Some(timeline.view())
 }

@@ -4,14 +4,11 @@ use raftarium_sim::core::EntryId;
 use raftarium_sim::levels::{self, Receipt};
 use raftarium_sim::{Answer, RequestStatus, ServerView, View};
 
-/// The title of a slip with a write.
-pub(crate) const RECEIPT: &str = "The client's receipt";
-
 /// A promise of Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Promise {
-    /// A confirmed write stays.
-    Receipt,
+    /// A saved write stays.
+    Saved,
     /// A write counts once.
     Once,
     OneLog,
@@ -19,50 +16,17 @@ pub(crate) enum Promise {
     TrueAnswers,
 }
 
-/// The paper that has the promise.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Slip {
-    pub(crate) title: &'static str,
-    pub(crate) promise: String,
-    pub(crate) verdict: String,
-    pub(crate) is_torn: bool,
-}
-
-impl Slip {
-    /// Returns the slip for one write, whether or not it is confirmed yet.
-    pub(crate) fn of_write(write: &str, view: &View) -> Self {
-        let (title, verdict) = if levels::is_confirmed(view, write) {
-            (RECEIPT, "✓ confirmed")
-        } else {
-            ("No receipt for", "nothing promised")
-        };
-        Self { title, promise: write.to_owned(), verdict: verdict.to_owned(), is_torn: false }
-    }
-}
-
 impl Promise {
-    /// Returns the slip while the promise holds.
-    pub(crate) fn kept(self, view: &View) -> Slip {
-        let (title, promise, verdict) = match (self, levels::promise(view)) {
-            (Self::Receipt | Self::Once, Some(write)) => (RECEIPT, write, "✓ confirmed"),
-            (Self::Receipt | Self::Once, None) => (RECEIPT, "–".to_owned(), "no promise so far"),
-            (Self::OneLog, _) => ("Raft's promise", "One log".to_owned(), "✓ all apply the same"),
-            (Self::OneLeader, _) => ("Raft's promise", "One leader".to_owned(), "✓ in each term"),
-            (Self::TrueAnswers, _) => ("Raft's promise", "No lies".to_owned(), "✓ all answers are true"),
-        };
-        Slip { title, promise, verdict: verdict.to_owned(), is_torn: false }
-    }
-
     /// Describes a cluster that has kept the promise.
     pub(crate) fn held(self, view: &View) -> String {
         match (self, levels::receipts(view).first()) {
             (Self::OneLog, _) => "No two servers have applied different writes.".to_owned(),
             (Self::OneLeader, _) => "No term had two leaders.".to_owned(),
             (Self::Once, _) => "Each request was applied at most once.".to_owned(),
-            (Self::Receipt | Self::TrueAnswers, None) => "No write was confirmed, so nobody was lied to.".to_owned(),
-            (Self::Receipt | Self::TrueAnswers, Some(last)) => {
+            (Self::Saved | Self::TrueAnswers, None) => "No write was saved, so nobody was lied to.".to_owned(),
+            (Self::Saved | Self::TrueAnswers, Some(last)) => {
                 let Copies { count, all, of } = Copies::of(view, |server| has(server, last));
-                format!("The last receipt is {}, and {count} of {all} {of} have it.", last.write)
+                format!("The last saved write is {}, and {count} of {all} {of} have it.", last.write)
             }
         }
     }
@@ -96,18 +60,16 @@ pub(crate) fn fate(write: &str, first: EntryId, view: &View) -> String {
         && let RequestStatus::Answered { answer: Answer::Committed { entry, .. }, .. } = request.status
     {
         let Copies { count, all, of } = Copies::of(view, |server| levels::has_write(server, entry, &write));
-        let kept = format!("The write {write} is confirmed, and {count} of {all} {of} have it.");
+        let kept = format!("The write {write} is saved, and {count} of {all} {of} have it.");
 
         // A client also tries again when it looks for the leader, but that attempt leaves no entry behind.
         let was_retried = request.retries > 0 || request.tries > 1 && entry != first;
         return if was_retried { format!("The client had to send {write} again. {kept}") } else { kept };
     }
-    format!(
-        "This time {write} was not confirmed, so nobody was lied to. Without a receipt, a client knows that it has to try again."
-    )
+    format!("This time the client never heard that {write} is saved, so it knows that it has to try again.")
 }
 
-/// Whether a server has a confirmed write.
+/// Whether a server has a saved write.
 pub(crate) fn has(server: &ServerView, receipt: &Receipt) -> bool {
     levels::has_write(server, receipt.entry, &receipt.write)
 }
