@@ -24,7 +24,7 @@ pub(super) fn caption(state: &State, attack: &Attack) -> Caption {
     let mut caption = match (attack.stage, attack.shown_damage(), attack.shown_step()) {
         (Stage::Open, ..) => goal(state, attack),
         (Stage::Before(next), ..) if attack.is_over => next_move(attack, next, view),
-        (Stage::Before(_), ..) => moving(state, attack),
+        (Stage::Before(next), ..) => moving(state, attack, next),
         (_, Some(damage), _) if attack.has_lied() => lied(attack, damage, view),
         (_, Some(damage), _) => damaged(attack, damage, view),
         (_, _, Some(step)) => Caption { lead: lead(None, &step.title, view), remarks: vec![text(&step.body, view)] },
@@ -52,7 +52,7 @@ fn text(sentences: &str, view: &View) -> Html {
 
 /// Returns the sentence that the lab would show at this moment.
 fn story(state: &State) -> Html {
-    remark("happening", coloured(&state.run.headline.line.text, &state.run.view))
+    remark("commentary", coloured(&state.run.headline.line.text, &state.run.view))
 }
 
 /// Returns the goal. Below it stands the missing rule or a hint, and then the answer to the last move.
@@ -113,11 +113,15 @@ fn next_move(attack: &Attack, next: usize, view: &View) -> Caption {
 }
 
 /// Names the last of the known moves, and tells what follows from it.
-fn moving(state: &State, attack: &Attack) -> Caption {
+fn moving(state: &State, attack: &Attack, next: usize) -> Caption {
     let view = &state.run.view;
-    let made = attack.moves_until(view.now);
+
+    // A link plays all its moves in one stage. A solution has a stage for each move, which begins just before it.
+    let (made, sentence) = match attack.by {
+        By::Link => (attack.moves_until(view.now), challenge(attack)),
+        By::You | By::Page => (&attack.moves.0[..next], attack.level.task.clone()),
+    };
     let above = made.last().map(|last| format!("{}: {}", position(attack, made.len() - 1), order(&last.what)));
-    let sentence = if attack.by == By::Link { challenge(attack) } else { attack.level.task.clone() };
     Caption { lead: lead(above.as_deref(), &sentence, view), remarks: vec![story(state)] }
 }
 

@@ -71,7 +71,7 @@ fn AttackPlayer(Props { state, attack }: &Props) -> Html {
     };
     let class = classes!(
         "attacking",
-        is_open.then_some("open"),
+        is_open.then_some("free"),
         attack.has_lied().then_some("lied"),
         state.playback.playing.then_some("playing"),
     );

@@ -83,6 +83,7 @@ pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring,
                     Some(words.text(Word::Heartbeat).to_owned())
                 }
                 None if *look == Look::Dot => None,
+                None if refuses_no_log(packet, view) => Some(words.text(Word::Refuse).to_owned()),
                 None => word_of_server(packet, cargo, words),
             },
         };
@@ -177,6 +178,13 @@ fn higher_term(packet: &PacketView, view: &View) -> Option<Term> {
         _ => false,
     };
     (is_news && packet.lost.is_none()).then_some(term)
+}
+
+/// Whether a refusal of entries may have another reason than the log. Only the leader of its term is refused for that.
+fn refuses_no_log(packet: &PacketView, view: &View) -> bool {
+    let leads_its_term = server_at(view, packet.to)
+        .is_some_and(|receiver| receiver.role == Some(Role::Leader) && Some(receiver.term) == packet.what.term);
+    packet.what.kind == PacketKind::AppendReply { accepted: false } && !leads_its_term
 }
 
 /// Returns the part of its way after which a lost message meets the line of a partition. The simulation loses it half

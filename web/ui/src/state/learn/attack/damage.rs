@@ -21,6 +21,8 @@ const AFTERMATH: Duration = Duration::from_millis(400);
 /// The interval at which the page looks for the end of a loss, and the number of looks.
 const LOOK: Duration = Duration::from_millis(5);
 const LOOKS: usize = 200;
+/// The most looks for which a complete loss waits for its last messages. That is enough for two round trips.
+const LAST_LOOKS: usize = 12;
 
 /// A broken promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -259,7 +261,18 @@ impl Damage {
             timeline.advance(LOOK);
             self.harm.is_complete(&timeline.view())
         });
-        is_complete.then(|| Loss { run, until: timeline.now(), trigger: trigger.to_owned() })
+        if !is_complete {
+            return None;
+        }
+
+        // The time stops at the end of the loss, and messages in flight would stay in the picture.
+        for _ in 0..LAST_LOOKS {
+            if timeline.view().packets.is_empty() {
+                break;
+            }
+            timeline.advance(LOOK);
+        }
+        Some(Loss { run, until: timeline.now(), trigger: trigger.to_owned() })
     }
 
     pub(super) fn follows(&self, entry: EntryId) -> bool {

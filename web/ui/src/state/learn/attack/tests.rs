@@ -227,7 +227,7 @@ fn the_story_answers_a_move() {
     let moved = after(Rc::clone(&before), [cut(&[2]), PlaybackAction::Frame(50_000).into()]);
     assert_ne!(moved.run.headline.line.text, before.run.headline.line.text);
 
-    let has_story = |state| attack_as_html(state).contains("class=\"happening\"");
+    let has_story = |state| attack_as_html(state).contains("class=\"commentary\"");
     assert!(has_story(&moved) && !has_story(&before));
 }
 
