@@ -6,7 +6,7 @@ use raftarium_sim::View;
 use raftarium_sim::levels::Move;
 use yew::prelude::*;
 
-use super::buttons::{all_rules, button, ploy};
+use super::buttons::{all_rules, ploy};
 use super::picker::{Picker, Tool};
 use crate::picture::steps::Weight;
 use crate::state::learn::attack::{Attack, AttackAction, Prey};
@@ -74,15 +74,21 @@ fn other_buttons(dispatch: &Dispatch, attack: &Attack, view: &View) -> Vec<Html>
         });
     }
     if !attack.level.hints.is_empty() {
-        buttons.push(button(dispatch, "Hint", ploy(AttackAction::Hint), Weight::Plain));
+        buttons.push(help(dispatch, "Hint", AttackAction::Hint, Weight::Plain));
     }
 
     let weight = if attack.dead_end(view).is_some() { Weight::Primary } else { Weight::Plain };
-    buttons.push(button(dispatch, "Start again", ploy(AttackAction::Restart), weight));
+    buttons.push(help(dispatch, "Start again", AttackAction::Restart, weight));
     if attack.level.off.is_none() {
         buttons.push(all_rules(dispatch));
     }
     buttons
+}
+
+/// Returns a button that is no move, and therefore looks like a link.
+fn help(dispatch: &Dispatch, name: &str, action: AttackAction, weight: Weight) -> Html {
+    let (class, onclick) = (classes!(weight.class(), "no-move"), on(dispatch, ploy(action)));
+    html! { <button key={name} type="button" {class} {onclick}>{ name }</button> }
 }
 
 fn label(name: &str, left: Option<u32>) -> String {

@@ -81,8 +81,8 @@ impl State {
     pub(super) fn frame_of_attack(&mut self, real: Duration) -> Option<Duration> {
         let (attack, now) = (self.place.attack()?, self.playback.now);
 
-        // While the moves are made, the caption has the sentences of the story. Later, it has a text that stays.
-        let text = if matches!(attack.stage, Stage::Open | Stage::Before(_)) { Text::Headline } else { Text::Caption };
+        // Only a sentence that the caption shows needs time to be read.
+        let text = if attack.tells_story(now) { Text::Headline } else { Text::Caption };
         let step = self.playback.pace.advance(&self.run, text, now, None, real);
         Some(attack.longest_frame(now, real).map_or(step, |longest| step.min(longest)))
     }

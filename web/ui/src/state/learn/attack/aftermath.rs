@@ -31,7 +31,7 @@ impl Attack {
     /// Returns the time at which the stage begins to play. `None` if it is a single moment.
     pub(in crate::state) fn begins(&self) -> Option<Instant> {
         match self.stage {
-            Stage::Before(next @ 1..) => self.just_before(next - 1),
+            Stage::Before(next @ 1..) => Some(self.level.at(self.moves.0.get(next - 1)?.after)),
             Stage::Loss => self.damage.as_ref().map(|damage| damage.at),
             Stage::WithRule => Some(self.parts()),
             Stage::Open | Stage::Before(0) | Stage::Damage | Stage::Decision => None,

@@ -159,7 +159,7 @@ fn saved(damage: Option<&Damage>, view: &View) -> Vec<Saved> {
 
     // The client has heard nothing about a request that counts twice, but the promise to count it once is broken.
     if let Some(Damage { harm: Harm::Twice { .. }, followed: Some(followed), .. }) = damage {
-        saved.insert(0, Saved { entry: followed.entry, text: "twice".to_owned(), is_broken: true });
+        saved.insert(0, Saved { entry: followed.entry, text: "once".to_owned(), is_broken: true });
     }
     saved
 }

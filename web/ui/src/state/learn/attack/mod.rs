@@ -276,6 +276,15 @@ impl Attack {
         self.stage == Stage::Open && self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none()
     }
 
+    /// Whether the caption has the sentence of the lab, which tells what follows from the moves so far.
+    pub(crate) fn tells_story(&self, now: Instant) -> bool {
+        match self.stage {
+            Stage::Open => !self.is_untouched(),
+            Stage::Before(_) => !self.moves_until(now).is_empty(),
+            Stage::Damage | Stage::Loss | Stage::Decision | Stage::WithRule => false,
+        }
+    }
+
     /// Whether the clock waits until people choose a message to lose. The client has only a few requests.
     pub(in crate::state) fn waits_for_choice(&self) -> bool {
         self.offers_prey() && self.is_untouched()
@@ -330,7 +339,7 @@ impl Attack {
     }
 
     /// Returns the last moment before the move at this position.
-    pub(in crate::state) fn just_before(&self, position: usize) -> Option<Instant> {
+    fn just_before(&self, position: usize) -> Option<Instant> {
         let timed = self.moves.0.get(position)?;
         Some(self.level.at(timed.after.saturating_sub(Duration::from_micros(1))))
     }

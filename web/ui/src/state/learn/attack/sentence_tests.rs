@@ -223,7 +223,7 @@ fn check_screen(state: &Rc<State>) {
     }
 
     // Each write in the first row is a promise that the client has got. One that isn't red is still true.
-    let saved = || screen.cells.iter().filter(|cell| cell.row == "saved" && cell.write != "twice");
+    let saved = || screen.cells.iter().filter(|cell| cell.row == "saved" && cell.write != "once");
     assert!(saved().all(|cell| facts.was_told(&cell.write)), "{}", place(state));
     for green in saved().filter(|cell| !cell.is_red && saved().any(|other| other.is_red)) {
         let is_safe = facts.leaders().all(|leader| stores(leader, &green.write));

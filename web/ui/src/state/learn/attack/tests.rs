@@ -232,6 +232,12 @@ fn the_story_answers_a_move() {
 }
 
 #[test]
+fn a_move_of_the_solution_happens_as_soon_as_its_button_is_pressed() {
+    let cut = after(opened(""), times(2, AttackAction::Next));
+    assert!(!cut.run.view.cuts.is_empty() && cut.playback.playing);
+}
+
+#[test]
 fn an_attack_replaces_the_announcement_of_the_previous_place() {
     let (_, level) = levels().swap_remove(5);
     let elected = after(start(), [crate::fixture::at(1_000)]);
