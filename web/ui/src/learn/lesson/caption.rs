@@ -79,6 +79,10 @@ fn title_in_lesson<'a>(taught: &'a Taught, beat: &Beat) -> Option<&'a str> {
     if taught.lesson.kind == LessonKind::Scenario && taught.begins() {
         return Some(&taught.lesson.source);
     }
+    // The remark about the recap takes the title's room.
+    if taught.follows_first_recap() {
+        return None;
+    }
     let scene = taught.scene();
     (!scene.title.is_empty() && scene.path.beats.first() == Some(beat)).then_some(&scene.title)
 }
