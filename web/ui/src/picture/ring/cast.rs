@@ -5,6 +5,7 @@ use std::rc::Rc;
 use raftarium_sim::core::{Role, Timer};
 use raftarium_sim::{ServerView, View};
 
+use crate::facts::selection::Selection;
 use crate::picture::primer::{Concept, Primer};
 use crate::picture::ring::client::{self, Client};
 use crate::picture::ring::disc::{Badge, Besides, Disc, Press, discs};
@@ -43,10 +44,15 @@ impl Cast {
             regions.push(Region::of_side(side, strength.as_ref(), &primer.words));
         }
 
+        let mut messages = speech::messages(&scene.view, &scene.cargo, primer, ring, &cuts.divide);
+        if let (Setting::Lesson, Selection::Packet(selected)) = (setting, scene.selection) {
+            speech::single_out(&mut messages, selected.id, ring);
+        }
+
         Self {
             discs: shown_discs(scene, &view, ring, cuts),
             clients: shown_clients(scene, ring),
-            messages: speech::messages(&scene.view, &scene.cargo, primer, ring, &cuts.divide).into(),
+            messages: messages.into(),
             regions,
             has_captions,
             view,

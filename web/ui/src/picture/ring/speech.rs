@@ -94,6 +94,16 @@ pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring,
     messages
 }
 
+/// Turns all messages but the `selected` message into dots if the ring is small. On a phone, the card of a message leaves so
+/// little room that their words would cover the servers.
+pub(super) fn single_out(messages: &mut [Message], selected: PacketId, ring: &Ring) {
+    if ring.radius < ROOMY_RADIUS {
+        for other in messages.iter_mut().filter(|message| message.packet.id != selected) {
+            other.look = Look::Dot;
+        }
+    }
+}
+
 /// Whether the messages between servers become shapes.
 fn is_crowded(messages: &[Message], ring: &Ring) -> bool {
     let room = within(ring.plan.size.width * ring.plan.size.height / AREA_PER_WORD, WORDS_MIN, WORDS_MAX);
@@ -229,6 +239,24 @@ mod tests {
             }
         }
         Vec::from_iter(heard).join(", ")
+    }
+
+    #[test]
+    fn in_a_small_ring_only_the_selected_message_keeps_its_word() {
+        let mut timeline = fixture::timeline(5);
+        while timeline.view().packets.len() < 4 {
+            timeline.advance(Duration::from_millis(1));
+        }
+        let view = timeline.view();
+
+        for (height, expected) in [(120.0, 1), (230.0, view.packets.len())] {
+            let ring = Ring::sample(Size { width: 390.0, height }, 5);
+            let mut all = messages(&view, &Cargo::default(), &Primer::default(), &ring, &Divide::new(&ring, &[]));
+            single_out(&mut all, view.packets[0].id, &ring);
+
+            assert_eq!(all[0].look, Look::Word("vote?".into()));
+            assert_eq!(all.iter().filter(|message| message.look != Look::Dot).count(), expected, "{height}");
+        }
     }
 
     #[test]
