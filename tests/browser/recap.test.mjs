@@ -19,7 +19,7 @@ const press = (page, name) => page.getByRole("button", { name, exact: true }).cl
 
 test("the map opens a lesson at its first new step, and a reload keeps skipping the recap", async (t) => {
   const { page, problems } = await openWith(visit, t, AFTER_TOUR, "#learn");
-  await page.getByRole("button", { name: /^Lesson 1:/ }).click();
+  await page.getByRole("button", { name: /^Lesson 1:/ }).press("Enter");
   await shows(page, `${LESSON}&step=2`);
   await page.getByText(REMARK).waitFor();
 
@@ -47,7 +47,7 @@ test("a link shows the whole lesson after the tour, also after a reload", async 
 
 test("a lecture shows the whole lesson, even in a tab that has skipped its recap", async (t) => {
   const { page } = await openWith(visit, t, AFTER_TOUR, "#learn");
-  await page.getByRole("button", { name: /^Lesson 2:/ }).click();
+  await page.getByRole("button", { name: /^Lesson 2:/ }).press("Enter");
   await shows(page, "#lesson=02-choosing-a-leader&step=5");
 
   await go(page, "#lecture=raft-in-50-minutes&part=2&step=5");
