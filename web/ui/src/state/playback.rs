@@ -28,7 +28,7 @@ pub(crate) struct Playback {
     /// Counts the visitor's actions on the cluster. Random and repeated faults don't count.
     pub(crate) actions: u32,
     pub(crate) speed: Speed,
-    pub(super) pace: Pace,
+    pub(crate) pace: Pace,
     /// The kind of marks to jump to.
     pub(crate) jump: Jump,
 }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{AppendReply, Body, EntryId, Instant, NodeId};
 use raftarium_sim::levels::entry_at;
-use raftarium_sim::{Command, PacketView, Setup, View, World};
+use raftarium_sim::{Command, PacketView, ServerView, Setup, View, World};
 use yew::prelude::*;
 
 use self::meter::marked;
@@ -115,8 +115,12 @@ fn invited(state: &State) -> Vec<NodeId> {
     let is_answer = |id: &NodeId| choices.iter().any(|choice| Taught::server_of(choice) == Some(*id));
 
     let task = state.place.challenge().or(state.lesson_task());
-    let takes_any = task.and_then(Task::click).is_some() || state.place.lesson().and_then(Taught::group_size).is_some();
-    state.run.view.servers.iter().map(|server| server.id).filter(|id| takes_any || is_answer(id)).collect()
+    let takes_any = task.and_then(Task::click).is_some();
+    let marking = state.place.lesson().filter(|taught| taught.group_size().is_some());
+
+    let is_invited =
+        |it: &&ServerView| takes_any || is_answer(&it.id) || marking.is_some_and(|taught| taught.may_mark(it));
+    state.run.view.servers.iter().filter(is_invited).map(|server| server.id).collect()
 }
 
 /// Returns the words of the pictures, and the concepts that they may show.

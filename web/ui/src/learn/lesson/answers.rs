@@ -1,5 +1,6 @@
 //! The buttons that answer a question. They are never in the place of "Next", so a second click there gives no answer.
 
+use raftarium_sim::View;
 use raftarium_sim::core::NodeId;
 use yew::prelude::*;
 
@@ -8,7 +9,7 @@ use crate::state::learn::lesson::{Taught, Turn};
 use crate::state::{Dispatch, PlaceAction, on};
 
 /// Returns the answers to the open question, or the servers to mark.
-pub(super) fn answers(dispatch: &Dispatch, taught: &Taught, wording: Wording<'_>) -> Option<Html> {
+pub(super) fn answers(dispatch: &Dispatch, taught: &Taught, view: &View, wording: Wording<'_>) -> Option<Html> {
     // Marks can change also when both groups are complete.
     let is_open = taught.question().is_some() || taught.group_size().is_some();
     let question = taught.shown()?.question.as_ref().filter(|_| is_open)?;
@@ -27,7 +28,7 @@ pub(super) fn answers(dispatch: &Dispatch, taught: &Taught, wording: Wording<'_>
 
     if let Some(([one, two], size)) = taught.groups() {
         let group = if one.len() < size { one } else { two };
-        for server in (1..=u64::from(taught.scene().path.run.setup.servers)).map(NodeId) {
+        for server in view.servers.iter().filter(|server| taught.may_mark(server)).map(|server| server.id) {
             add(&server.to_string(), Some(server), Some(group.contains(&server)));
         }
     } else {

@@ -127,7 +127,7 @@ fn buttons(dispatch: &Dispatch, state: &State) -> Html {
             if let Some((question, chosen)) = taught.slider() {
                 { slider::slider(dispatch, question, chosen) }
             }
-            { answers::answers(dispatch, taught, Wording::of(state)) }
+            { answers::answers(dispatch, taught, &state.run.view, Wording::of(state)) }
             { steps::exits(dispatch, state, taught) }
         </>
     }

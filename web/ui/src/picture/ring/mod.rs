@@ -30,6 +30,8 @@ pub(crate) mod partition;
 pub(crate) mod region;
 pub(crate) mod route;
 pub(crate) mod server;
+#[cfg(test)]
+pub(crate) mod snapshot;
 pub(crate) mod speech;
 mod strength;
 #[cfg(test)]
@@ -39,6 +41,7 @@ mod ways;
 pub(crate) mod wires;
 
 use std::rc::Rc;
+use std::time::Duration;
 
 use raftarium_sim::core::NodeId;
 use raftarium_sim::{ClientId, Protection, Setup, View};
@@ -149,6 +152,12 @@ impl Scene {
             setting: self.setting,
         }
     }
+
+    /// Returns the time of a full arc: the longest possible lease, or in the tour the longest election timeout.
+    fn full_arc(&self) -> Duration {
+        let settings = &self.setup.raft;
+        if self.setting == Setting::Tour { settings.election_timeout_max } else { settings.election_timeout_min }
+    }
 }
 
 /// The ring of servers, with all clients, links and messages.
@@ -179,7 +188,7 @@ pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
     let of = ring.many.then(|| links_of(selection, leader, &mut subject.borrow_mut()));
     let link = if matches!(selection, Selection::Link(..)) { selection } else { Selection::Nothing };
 
-    let longest = if is_tour { setup.raft.election_timeout_max } else { setup.raft.election_timeout_min };
+    let longest = scene.full_arc();
     let is_unnamed = side == Side::Only;
     let class = classes!(
         "ring",

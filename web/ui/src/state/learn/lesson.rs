@@ -14,7 +14,7 @@ use std::rc::Rc;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question, Scene, markup};
 use raftarium_sim::scenario::Focus;
-use raftarium_sim::{Command, Op, Run, Shared, Timed, View};
+use raftarium_sim::{Command, Op, Run, ServerView, Shared, Timed, View};
 pub(crate) use recap::Recap;
 pub(crate) use scenes::minutes;
 #[cfg(test)]
@@ -233,6 +233,11 @@ impl Taught {
     /// Returns the size of a group, if the beat asks the student to mark servers.
     pub(crate) fn group_size(&self) -> Option<usize> {
         Some(self.shown()?.question.as_ref()?.mark? as usize)
+    }
+
+    /// Whether the student may mark a server. The reader of the tour picks voters, and a crashed server can't vote.
+    pub(crate) const fn may_mark(&self, server: &ServerView) -> bool {
+        self.guide.is_none() || server.role.is_some()
     }
 
     /// Returns the server whose click gives this answer: the server that the file names, or the whole text of the answer.

@@ -1,91 +1,102 @@
-//! Leaves time to read the caption of a lesson's beat.
+//! Fits the event of a lesson's beat into the time that its caption takes to read.
 //!
-//! People read first, and look at the picture afterwards. The run therefore only creeps while they read, so that the
-//! event of the beat is still going on when they look up. It never stands still, because a click needs a response.
+//! A beat plays from its first moment on, and has two speeds. All its waits together are short, and its messages
+//! travel at the speed of "Auto". If the event would then end long after the caption has been read, all its messages
+//! travel faster by the same factor. An event that would be over in a blink plays evenly slower instead. Both speeds are
+//! fixed before the beat begins, so a replay looks the same.
 
 use std::time::Duration;
 
+use raftarium_sim::Timeline;
 use raftarium_sim::core::Instant;
 
+use super::reading::WORDS_PER_SECOND;
+use super::{Moment, Timers, Traffic};
 use crate::state::headline::words;
 
-/// The speed at which people read about a new subject: 180 words a minute.
-const WORDS_PER_SECOND: f64 = 3.0;
-/// The real seconds for a caption that has been read before. A quicker replay couldn't be followed.
-const REREADING: f64 = 2.0;
-/// The speed at the start of the reading, as a part of the even speed that would end the event with the reading.
-const CREEP: f64 = 0.35;
-/// The real seconds in which a beat shows the motion that the reader has not seen of the previous beat.
-const CATCHING_UP: f64 = 0.6;
+/// The real seconds for which an event may outlast the reading of its caption.
+const AFTER_READING: f64 = 1.0;
+/// The real seconds for all waits of a beat, in which only timers and heartbeats move.
+const WAITING: f64 = 1.3;
+/// A long wait may pass this many times faster than in the lab. At a higher speed, the heartbeats would strobe.
+const WAITING_HASTE_MAX: f64 = 2.0;
+/// The real seconds for the quickest flight whose word the eye can still follow.
+const FLIGHT_MIN: f64 = 0.5;
+/// The real seconds that an event needs to be noticed by somebody who has begun to read.
+const EVENT_MIN: f64 = 1.0;
+/// A short event may play this many times slower. With a larger factor, its messages would creep.
+const STRETCH_MAX: f64 = 4.0;
+/// The number of moments at which the plan looks into a beat. Each of them costs a view of the cluster.
+const SAMPLES: u32 = 100;
 
 /// Returns the time that a reader needs for a text.
 pub(crate) fn reading_time(text: &str) -> Duration {
     Duration::from_secs_f64(words(text) as f64 / WORDS_PER_SECOND)
 }
 
-/// The moments of a beat, in their order.
-#[derive(Clone, Copy, Default)]
-pub(in crate::state) struct Moments {
-    /// How far the reader has watched the previous beat.
-    pub(in crate::state) seen: Instant,
-    pub(in crate::state) from: Instant,
-    /// The last change of a server. Only heartbeats and answers follow.
-    pub(in crate::state) climax: Instant,
-    pub(in crate::state) until: Instant,
-}
-
-/// How far the visitor has read a caption. The default is a caption without an event, such as the goal of a task.
+/// The pace of the event below a caption. The default is a caption without an event, such as the goal of a task.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Caption {
-    moments: Moments,
-    /// The real seconds for the whole caption, and those that the visitor still needs.
-    whole: f64,
-    unread: f64,
+    /// The end of the event.
+    until: Instant,
+    /// The real seconds that the event should take at most.
+    allowed: f64,
+    /// The simulated seconds per real second while no news travels.
+    pub(super) waiting_speed: f64,
+    /// The factor by which messages travel faster than in the lab.
+    haste: f64,
 }
 
 impl Caption {
-    pub(in crate::state) fn new(text: &str, moments: Moments) -> Self {
-        let whole = reading_time(text).as_secs_f64();
-        Self { moments, whole, unread: whole }
+    /// Plans the event that takes `timeline` from its current moment to `until`, and leaves the timeline there.
+    pub(in crate::state) fn new(text: &str, timeline: &mut Timeline, until: Instant) -> Self {
+        let from = timeline.now();
+        let slice = until.since(from) / SAMPLES;
+
+        // Add up the simulated seconds of the waits, and the real seconds that the lab would need for the messages.
+        let (mut waits, mut flights, mut with_messages) = (0.0, 0.0, 0);
+        for sample in (0..SAMPLES).take_while(|_| !slice.is_zero()) {
+            timeline.seek(from + slice * sample + slice / 2);
+            let view = timeline.view();
+            with_messages += u32::from(!view.packets.is_empty());
+            match slowest_speed(Moment { view: &view, timeline }) {
+                Some(speed) => flights += slice.as_secs_f64() / speed,
+                None => waits += slice.as_secs_f64(),
+            }
+        }
+        timeline.seek(until);
+
+        // The messages get the time that the waits leave.
+        let timers = Timers::of(Moment { view: &timeline.view(), timeline });
+        let waiting_speed = (waits / WAITING).clamp(timers.calm(), timers.quick() * WAITING_HASTE_MAX);
+        let allowed = reading_time(text).as_secs_f64() + AFTER_READING;
+        let waiting = waits / waiting_speed;
+        let haste = (flights / (allowed - waiting).max(FLIGHT_MIN)).max(1.0);
+
+        // Without messages, a slower event would only stand still for longer.
+        let stretch_max = if with_messages > SAMPLES / 2 { STRETCH_MAX } else { 1.0 };
+        let stretch = (EVENT_MIN / (waiting + flights)).clamp(1.0, stretch_max);
+        Self { until, allowed, waiting_speed: waiting_speed / stretch, haste: haste / stretch }
     }
 
-    /// Returns the caption for a reader who watches its event again, from `now` on.
-    pub(in crate::state) fn again(self, now: Instant) -> Self {
-        let Moments { from, until, .. } = self.moments;
-        let rest = until.since(now.max(from)).div_duration_f64(until.since(from).max(Duration::from_micros(1)));
-        Self { whole: 0.0, unread: REREADING * rest, ..self }
-    }
-
-    pub(super) fn is_read(&self) -> bool {
-        self.unread <= 0.0
-    }
-
-    /// Whether the event of the beat is still to come, or under way.
+    /// Whether the event of the beat is not over yet.
     pub(crate) fn awaits_event(&self, now: Instant) -> bool {
-        now < self.moments.climax
+        now < self.until
     }
 
-    /// Whether the beat has more to show.
-    pub(super) fn goes_on(&self, now: Instant) -> bool {
-        now < self.moments.until
+    /// Whether the event is over, or has had its time after these real seconds.
+    pub(super) fn is_due(&self, now: Instant, watched: f64) -> bool {
+        !self.awaits_event(now) || watched >= self.allowed
     }
 
-    /// Returns the simulated time for a frame of `real` seconds, in which the pace alone would advance by `step`.
-    pub(super) fn adjust(&mut self, step: Duration, now: Instant, real: f64) -> Duration {
-        let Moments { seen, from, climax, .. } = self.moments;
-        if now < from {
-            let hurried = from.since(seen).mul_f64((real / CATCHING_UP).min(1.0));
-            return hurried.max(Duration::from_micros(1)).min(from.since(now));
-        }
-
-        let unread = self.unread;
-        self.unread = (unread - real).max(0.0);
-        if self.is_read() || now >= climax {
-            return step;
-        }
-
-        let attention = if self.whole > 0.0 { (1.0 - unread / self.whole).max(CREEP) } else { 1.0 };
-        let rest = climax.since(now).saturating_sub(Duration::from_micros(1));
-        step.min(rest.mul_f64(attention * real / unread))
+    /// Returns the real seconds for the flight of one message at `now`.
+    pub(super) fn flight(&self, traffic: Traffic, now: Instant) -> f64 {
+        if self.awaits_event(now) { (traffic.flight() / self.haste).max(FLIGHT_MIN) } else { traffic.flight() }
     }
+}
+
+/// Returns the speed at which the lab shows the news that travels at this moment. `None` if there is none.
+fn slowest_speed(moment: Moment<'_>) -> Option<f64> {
+    let speed = |traffic: Traffic| Some(moment.step_length(traffic)?.as_secs_f64() / traffic.flight());
+    Traffic::ALL.into_iter().filter_map(speed).reduce(f64::min)
 }

@@ -7,8 +7,8 @@
 //! Traffic that never ends would keep the run slow for ever. [`Pace`] therefore counts how long the visitor has watched
 //! each kind of traffic, and speeds up when that gets long. The count falls again while that traffic rests.
 //!
-//! Whatever the traffic, a sentence stays until it can have been read. [`reading`] slows the run down for the headlines of
-//! the lab, and [`caption`] for the texts of lessons.
+//! In the lab, a headline stays until it can have been read, so [`reading`] slows the run down. The text of a lesson stays
+//! anyway, so [`caption`] speeds the run up if its event would come long after the reading.
 //!
 //! The pace only decides how far a frame advances. It reads the run, and never changes it.
 
@@ -20,7 +20,7 @@ mod tests;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, Role, Settings, Timer};
-use raftarium_sim::{Address, PacketKind, PacketView, RequestStatus, ServerView, View};
+use raftarium_sim::{Address, PacketKind, PacketView, RequestStatus, ServerView, Timeline, View};
 
 use self::caption::Caption;
 use self::reading::{Frame, Reading};
@@ -60,6 +60,8 @@ enum Traffic {
 }
 
 impl Traffic {
+    const ALL: [Self; 2] = [Self::Votes, Self::Entries];
+
     const fn of(kind: PacketKind) -> Self {
         match kind {
             PacketKind::VoteRequest
@@ -146,16 +148,20 @@ impl Pace {
         let real = real.as_secs_f64();
         self.since_action += real;
 
-        let timers = Timers::of(run);
-        let quick = timers.election.as_secs_f64() / QUICK_TIMEOUT;
-        let calm = timers.election.as_secs_f64() / CALM_TIMEOUT;
+        let timers = Timers::of(Moment { view: &run.view, timeline: &run.timeline.borrow() });
+        let quick = timers.quick();
 
         // Speeds are in simulated seconds per real second. The slowest traffic of both compared clusters decides.
-        let has_read = if text == Text::Caption { self.caption.is_read() } else { self.has_read(run) };
+        let has_read = match text {
+            Text::Caption => self.caption.is_due(now, self.since_action),
+            Text::Headline => self.has_read(run),
+        };
         let mut slowest: Option<f64> = None;
-        for traffic in [Traffic::Votes, Traffic::Entries] {
+        for traffic in Traffic::ALL {
             let watched = &mut self.watched[traffic as usize];
-            let Some(length) = run.clusters().filter_map(|run| step_length(run, traffic)).min() else {
+            let length_in =
+                |run: &LiveRun| Moment { view: &run.view, timeline: &run.timeline.borrow() }.step_length(traffic);
+            let Some(length) = run.clusters().filter_map(length_in).min() else {
                 *watched = (*watched - real).max(0.0);
                 continue;
             };
@@ -163,20 +169,25 @@ impl Pace {
                 *watched = (*watched + real).min(traffic.patience() + SPEEDING_UP);
             }
 
-            let slow = length.as_secs_f64() / traffic.flight();
+            let slow = length.as_secs_f64() / self.caption.flight(traffic, now);
             let boredom = (*watched - traffic.patience()).max(0.0) / SPEEDING_UP;
             slowest = Some(slowest.unwrap_or(quick).min(slow + (quick - slow) * boredom));
         }
+
         let is_waiting = run.operating.progress.is_running()
-            || self.caption.goes_on(now)
             || run.clusters().any(|run| is_waiting(&run.view, now, timers.heartbeat));
-        let speed = slowest.unwrap_or(if is_waiting { quick } else { calm });
+        let speed = match slowest {
+            Some(speed) => speed,
+            None if self.caption.awaits_event(now) => self.caption.waiting_speed,
+            None if is_waiting => quick,
+            None => timers.calm(),
+        };
 
         // On a slow device, one quick frame could skip half of an election.
         let step = Duration::from_micros((speed * real * 1e6).ceil() as u64);
         let step = run.clusters().filter_map(|run| until_timeout(&run.view, now)).fold(step, Duration::min);
         if text == Text::Caption {
-            return self.caption.adjust(step, now, real);
+            return step;
         }
 
         let frame = Frame { now, real, quick, version: run.version, next_fault };
@@ -193,44 +204,60 @@ struct Timers {
 }
 
 impl Timers {
-    fn of(run: &LiveRun) -> Self {
-        let timeline = run.timeline.borrow();
-        let current = run.view.servers.first().and_then(|server| timeline.world().settings(server.id));
-        let settings = current.unwrap_or(&run.setup.raft);
+    fn of(Moment { view, timeline }: Moment<'_>) -> Self {
+        let current = view.servers.first().and_then(|server| timeline.world().settings(server.id));
+        let settings = current.unwrap_or(&timeline.setup().raft);
         let has_elections = settings.election_timeout_min < NEVER;
         let election =
             if has_elections { settings.election_timeout_max } else { Settings::default().election_timeout_max };
         Self { election, heartbeat: settings.heartbeat_interval }
     }
-}
 
-/// Returns the simulated length of the quickest flight or disk write of this traffic. `None` if there is none.
-fn step_length(run: &LiveRun, traffic: Traffic) -> Option<Duration> {
-    let view = &run.view;
-    let link = run.setup.link;
-    let usual = (link.latency_min + link.latency_max) / 2;
-
-    let packets = view.packets.iter().filter(|packet| Traffic::of(packet.what.kind) == traffic);
-    let flights = packets.filter(|packet| brings_news(run, packet)).map(|packet| packet.arrives.since(packet.sent));
-    if let Some(flight) = flights.min() {
-        // All usual flights count alike. Otherwise, each arrival would change the speed of the other messages.
-        let is_usual = (link.latency_min..=link.latency_max).contains(&flight);
-        return Some(if is_usual { usual } else { flight }.max(Duration::from_micros(1)));
+    /// Returns the simulated seconds per real second while somebody waits.
+    fn quick(&self) -> f64 {
+        self.election.as_secs_f64() / QUICK_TIMEOUT
     }
 
-    let savers = view.servers.iter().filter(|server| saves(server) == Some(traffic));
-    savers.map(|server| usual.max(server.disk.write_max + server.disk.sync_max)).min()
+    /// Returns the simulated seconds per real second in an idle cluster.
+    fn calm(&self) -> f64 {
+        self.election.as_secs_f64() / CALM_TIMEOUT
+    }
 }
 
-/// Whether a message will tell its receiver something new. A leader's retries to a crashed server don't, for example.
-fn brings_news(run: &LiveRun, packet: &PacketView) -> bool {
-    let view = &run.view;
-    let is_heard = server_at(view, packet.to).is_none_or(|server| server.role.is_some() && !server.paused);
-    is_heard
-        && packet.lost.is_none()
-        && packet.held.is_none()
-        && !is_quiet(&run.all_records(), packet)
-        && !is_search(view, packet)
+/// A cluster at one moment of its run.
+#[derive(Clone, Copy)]
+struct Moment<'a> {
+    view: &'a View,
+    timeline: &'a Timeline,
+}
+
+impl Moment<'_> {
+    /// Returns the simulated length of the quickest flight or disk write of this traffic. `None` if there is none.
+    fn step_length(self, traffic: Traffic) -> Option<Duration> {
+        let link = self.timeline.setup().link;
+        let usual = (link.latency_min + link.latency_max) / 2;
+
+        let packets = self.view.packets.iter().filter(|packet| Traffic::of(packet.what.kind) == traffic);
+        let flights = packets.filter(|packet| self.brings_news(packet)).map(|packet| packet.arrives.since(packet.sent));
+        if let Some(flight) = flights.min() {
+            // All usual flights count alike. Otherwise, each arrival would change the speed of the other messages.
+            let is_usual = (link.latency_min..=link.latency_max).contains(&flight);
+            return Some(if is_usual { usual } else { flight }.max(Duration::from_micros(1)));
+        }
+
+        let savers = self.view.servers.iter().filter(|server| saves(server) == Some(traffic));
+        savers.map(|server| usual.max(server.disk.write_max + server.disk.sync_max)).min()
+    }
+
+    /// Whether a message will tell its receiver something new. A leader's retries to a crashed server don't, for example.
+    fn brings_news(self, packet: &PacketView) -> bool {
+        let is_heard = server_at(self.view, packet.to).is_none_or(|server| server.role.is_some() && !server.paused);
+        is_heard
+            && packet.lost.is_none()
+            && packet.held.is_none()
+            && !is_quiet(self.timeline.all_records(), packet)
+            && !is_search(self.view, packet)
+    }
 }
 
 /// Whether a message belongs to a client's search for the leader, which goes on until an election ends it.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::Instant;
+use raftarium_sim::gallery::markup::plain;
 use raftarium_sim::gallery::{Beat, Lesson, LessonKind};
 use raftarium_sim::whiteboard::Board;
 use raftarium_sim::{Record, RecordId, RequestStatus, Shared, Timeline, TraceEvent};
@@ -11,7 +12,7 @@ use raftarium_sim::{Record, RecordId, RequestStatus, Shared, Timeline, TraceEven
 use crate::facts::names;
 use crate::facts::tasks::Task;
 use crate::state::learn::lesson::{Effect, Learning, Taught, Turn};
-use crate::state::pace::caption::{Caption, Moments};
+use crate::state::pace::caption::Caption;
 use crate::state::{
     About, Action, Extras, Opened, PanelAction, Place, RunAction, Selection, Shelf, State, Table, Wanted,
 };
@@ -69,7 +70,7 @@ impl State {
 
     fn carry_out(&mut self, effect: Option<Effect>) {
         let (Some(effect), Some(before)) = (effect, self.place.lesson()) else { return };
-        if let Effect::Continue(next) | Effect::Open(next) = &effect
+        if let Effect::Open(next) = &effect
             && (next.feedback.is_some() || next.given != before.given)
         {
             next.record_answers(&mut self.visitor.progress);
@@ -77,25 +78,14 @@ impl State {
 
         match effect {
             Effect::Stay(next) => self.place = Place::learn(Learning::Lesson(next)),
-            // The motion of a skipped recap would only flash by.
-            Effect::Continue(next) if next.beat > before.beat + 1 => self.open_beat(next),
-            Effect::Continue(next) => self.play_beat(next, Some(self.playback.now)),
             Effect::Open(next) => self.open_beat(next),
-            Effect::Replay(next) => {
-                self.open_beat(next);
-                self.playback.pace.caption = self.playback.pace.caption.again(self.playback.now);
-            }
             Effect::Fetch(wanted) => super::questions::leave_story(self, wanted),
         }
     }
 
-    /// Opens the run of a beat, and plays the beat.
-    pub(super) fn open_beat(&mut self, taught: Taught) {
-        self.play_beat(taught, None);
-    }
-
-    /// Opens and plays a beat. If the reader has `seen` the same run only up to an earlier moment, the motion begins there.
-    fn play_beat(&mut self, mut taught: Taught, seen: Option<Instant>) {
+    /// Opens the run of a beat, and plays the beat. Whatever the reader has skipped of the previous beat is not shown,
+    /// because it would contradict the new caption.
+    pub(super) fn open_beat(&mut self, mut taught: Taught) {
         let (Some(run), Some(&Beat { from, until, .. })) = (taught.run_of_beat(), taught.shown()) else { return };
         match Self::open(run, false) {
             Ok(mut fresh) => {
@@ -113,16 +103,14 @@ impl State {
         taught.card = taught.first_card(&self.run.view);
 
         let mut ending = self.run.timeline.borrow().clone();
-        ending.seek(until);
+        ending.seek(from);
+        self.playback.pace.caption = Caption::new(&plain(taught.caption()), &mut ending, until);
         taught.begin(&ending.view());
-        let climax = last_change(ending.records()).filter(|at| *at > from).unwrap_or(until);
         let is_still = self.visitor.ease.still;
         taught.stop = if !is_still && taught.may_run_on() && is_settled(ending) { until + RUNNING_ON } else { until };
 
         let is_challenge = taught.challenge.is_some();
-        let seen = seen.filter(|_| !is_challenge).map_or(from, |seen| seen.min(from));
-        self.playback.pace.caption = Caption::new(taught.caption(), Moments { seen, from, climax, until });
-        self.go(|timeline| timeline.seek(if is_still || is_challenge { until } else { seen }));
+        self.go(|timeline| timeline.seek(if is_still || is_challenge { until } else { from }));
         self.playback.playing = !is_still && (is_challenge || self.playback.now < taught.stop);
 
         self.notice = None;
@@ -136,7 +124,7 @@ impl State {
         let Some(at) = beat.map(|beat| at.clamp(beat.from, beat.until)) else { return };
 
         self.playback.playing = false;
-        self.playback.pace.caption = self.playback.pace.caption.again(at);
+        self.playback.pace.attend();
         self.go(|timeline| timeline.seek(at));
     }
 
@@ -180,10 +168,9 @@ impl State {
     }
 }
 
-/// Returns the time at which a server last changed its role, its term, its log or its data.
-fn last_change(records: &[Record]) -> Option<Instant> {
-    let is_change = |record: &&Record| matches!(record.what, TraceEvent::Node { .. } | TraceEvent::Applied { .. });
-    records.iter().rfind(is_change).map(|record| record.at)
+/// Whether a server changes its role, its term, its log or its data.
+const fn is_change(record: &Record) -> bool {
+    matches!(record.what, TraceEvent::Node { .. } | TraceEvent::Applied { .. })
 }
 
 /// Whether a run would show nothing but heartbeats from now on. Only then does a caption stay true while it runs on.
@@ -195,7 +182,7 @@ fn is_settled(mut timeline: Timeline) -> bool {
     }
 
     timeline.advance(RUNNING_ON);
-    last_change(timeline.records_from(RecordId(before.records))).is_none()
+    !timeline.records_from(RecordId(before.records)).iter().any(is_change)
 }
 
 /// Returns a warning if the whiteboard proves that no run leads to the logs at the start. An exercise gets none,

@@ -62,7 +62,7 @@ fn the_reader_drags_through_a_beat_and_plays_it_again() {
 }
 
 #[test]
-fn a_beat_moves_at_once_and_next_skips_no_motion() {
+fn a_beat_moves_at_once_and_next_begins_the_following_beat() {
     let frames =
         |state: Rc<State>, count| (0..count).fold(state, |state, _| state.reduce(PlaybackAction::Frame(20_000).into()));
     let start = opened(0);
@@ -70,10 +70,8 @@ fn a_beat_moves_at_once_and_next_skips_no_motion() {
     assert!(begun.playback.now > start.playback.now);
     let next = after(Rc::clone(&begun), [Turn::Next]);
     let Beat { from, until, .. } = *taught(&next).shown().expect("a beat");
-    assert_eq!((taught(&next).beat, next.playback.now), (1, begun.playback.now));
-    let hurried = frames(next, 15);
-    assert!(begun.playback.now < hurried.playback.now && hurried.playback.now < from);
-    let own = frames(hurried, 20);
+    assert_eq!((taught(&next).beat, next.playback.now), (1, from));
+    let own = frames(next, 10);
     assert!(from < own.playback.now && own.playback.now < until);
     let again = after(frames(own, 400), [Turn::Again]);
     assert_eq!((again.playback.now, again.playback.playing), (from, true));

@@ -13,11 +13,7 @@ use crate::state::{Selection, Shelf, Wanted};
 pub(in crate::state) enum Effect {
     /// The marks or the card change, and the run stays where it is.
     Stay(Taught),
-    /// The next beat continues the displayed run.
-    Continue(Taught),
-    /// The same beat plays again.
-    Replay(Taught),
-    /// Any other beat plays from its beginning.
+    /// A beat plays from its beginning.
     Open(Taught),
     /// Another lesson or an attack follows.
     Fetch(Wanted),
@@ -32,20 +28,18 @@ impl Taught {
 
         match turn {
             Turn::Slide(position) => self.slide(position),
-            Turn::Answer(answer) => {
-                self.slide(Some(answer)).or_else(|| Some(self.after_answer(self.answered(answer)?)))
-            }
+            Turn::Answer(answer) => self.slide(Some(answer)).or_else(|| Some(Effect::Open(self.answered(answer)?))),
             // A clicker has only one button besides Back and Next, and at the end there is nothing to reveal.
             Turn::Deeper | Turn::Reveal if self.offers_deeper() => Some(Effect::Open(self.at(self.beat + 1))),
             Turn::Reveal => {
                 let answered = self.answered(self.choice(|choice| choice.right)?)?;
-                Some(self.after_answer(answered.revealed_after(self)))
+                Some(Effect::Open(answered.revealed_after(self)))
             }
             Turn::Next => self.forward(progress),
             Turn::NextLesson => self.neighbour(1).map(Effect::Fetch),
             Turn::Back if self.begins() => self.neighbour(-1).map(Effect::Fetch),
             Turn::Back => Some(Effect::Open(self.back())),
-            Turn::Again => Some(Effect::Replay(Self { marks: Vec::new(), ..self.clone() })),
+            Turn::Again => Some(Effect::Open(Self { marks: Vec::new(), ..self.clone() })),
             Turn::NextMessage => self.pick(Selection::Packet(self.next_message(view)?), view, progress),
             Turn::CloseCard => self.pick(Selection::Nothing, view, progress),
             Turn::Deeper | Turn::Task | Turn::Lab | Turn::Return => None,
@@ -74,32 +68,23 @@ impl Taught {
     fn forward(&self, progress: &Progress) -> Option<Effect> {
         // A question with a single answer only asks the student to act.
         if self.question().is_some_and(|question| question.choices.len() == 1) {
-            return Some(self.after_answer(self.answered(0)?));
+            return Some(Effect::Open(self.answered(0)?));
         }
         if self.guide.is_some() && self.has_choice() {
             let right = self.choice(|choice| choice.right);
             let answered = self.answered(right.unwrap_or(0))?;
-            return Some(self.after_answer(if right.is_some() { answered.revealed_after(self) } else { answered }));
+            return Some(Effect::Open(if right.is_some() { answered.revealed_after(self) } else { answered }));
         }
         if self.guide.is_some() && self.group_size().is_some() {
             // The next screen explains the reader's own groups, if they are complete.
             let marks = if self.question().is_none() { self.marks.clone() } else { Vec::new() };
-            return Some(Effect::Continue(Self { marks, ..self.at(self.beat + 1) }));
+            return Some(Effect::Open(Self { marks, ..self.at(self.beat + 1) }));
         }
         if self.ends() {
             return self.attack_after(progress).or_else(|| self.neighbour(1)).map(Effect::Fetch);
         }
 
-        // Each answer and each scene has its own run.
-        let next = self.next()?;
-        let is_same_run = next.answer.is_some() == self.answer.is_some() && self.beat_in_scene(next.beat).is_some();
-        Some(if is_same_run { Effect::Continue(next) } else { Effect::Open(next) })
-    }
-
-    fn after_answer(&self, next: Self) -> Effect {
-        let goes_on = next.answer.is_none() && self.answer.is_none() && next.beat > self.beat;
-        let is_same_run = goes_on && self.beat_in_scene(next.beat).is_some();
-        if is_same_run { Effect::Continue(next) } else { Effect::Open(next) }
+        self.next().map(Effect::Open)
     }
 
     /// Moves the slider. `None` if the beat has no slider.
@@ -112,7 +97,7 @@ impl Taught {
     /// Returns the server that a turn marks. `None` if the beat asks for no marks.
     fn server_to_mark(&self, turn: Turn, view: &View) -> Option<NodeId> {
         let ([first, second], size) = self.groups()?;
-        let mut servers = view.servers.iter().map(|server| server.id);
+        let mut servers = view.servers.iter().filter(|server| self.may_mark(server)).map(|server| server.id);
 
         match turn {
             Turn::Answer(position) => servers.nth(position),
@@ -129,7 +114,7 @@ impl Taught {
     /// Returns the answer or the mark that a server stands for.
     fn answer_of(&self, server: NodeId, view: &View) -> Option<usize> {
         if self.group_size().is_some() {
-            return view.servers.iter().position(|other| other.id == server);
+            return view.servers.iter().filter(|other| self.may_mark(other)).position(|other| other.id == server);
         }
         self.choice(|choice| Self::server_of(choice) == Some(server))
     }
