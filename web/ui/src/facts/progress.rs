@@ -26,6 +26,8 @@ pub(crate) enum Edition {
     Second,
     /// Only the tour has it. Written as `/t2` in a saved place.
     Third,
+    /// Only the tour has it. Written as `/u2` in a saved place.
+    Fourth,
 }
 
 impl Edition {
@@ -38,7 +40,7 @@ impl Edition {
     pub(crate) const fn parameter(self) -> &'static str {
         match self {
             Self::First => "beat",
-            Self::Second | Self::Third => "step",
+            Self::Second | Self::Third | Self::Fourth => "step",
         }
     }
 }
@@ -72,9 +74,11 @@ impl Progress {
                 progress.edition = match beat.bytes().next() {
                     Some(b's') => Edition::Second,
                     Some(b't') => Edition::Third,
+                    Some(b'u') => Edition::Fourth,
                     _ => Edition::First,
                 };
-                progress.place = beat.trim_start_matches(['s', 't']).parse().ok().map(|beat| (name.to_owned(), beat));
+                progress.place =
+                    beat.trim_start_matches(['s', 't', 'u']).parse().ok().map(|beat| (name.to_owned(), beat));
             } else if let Some((name, text)) = word.strip_prefix(':').and_then(|word| word.split_once(':')) {
                 progress.texts.push((name.to_owned(), text.trim_end_matches(':').replace('_', " ")));
             } else if let Some(number) = word.strip_prefix('>') {
@@ -96,6 +100,7 @@ impl Progress {
             Edition::First => "",
             Edition::Second => "s",
             Edition::Third => "t",
+            Edition::Fourth => "u",
         };
         let place = self.place.iter().map(|(name, beat)| format!("@{name}/{mark}{beat}"));
         let place = place.chain(self.attack.map(|number| format!(">{number}")));
@@ -119,7 +124,7 @@ impl Progress {
         let edition = self.edition;
 
         self.reached(tour, beat, ends);
-        self.edition = Edition::Third;
+        self.edition = Edition::Fourth;
         if in_lesson.is_some() {
             (self.place, self.edition) = (in_lesson, edition);
         } else if ends {

@@ -45,6 +45,7 @@ words! {
     Crashed, "crashed", "crashed";
     Term, "term", "term {term}";
     VotesCounted, "votes_counted", "votes";
+    VotesFor, "votes_for", "votes for {server}";
     Copies, "confirmed", "copies";
     Majority, "majority", "majority";
     Count, "count", "{count} of {all}";

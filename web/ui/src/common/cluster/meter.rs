@@ -1,12 +1,13 @@
 //! Decides what the majority meter counts beside the text of a lesson or of the tour: votes, copies, or marks.
 
-use raftarium_sim::core::{NodeId, Term};
+use raftarium_sim::View;
+use raftarium_sim::core::{NodeId, Role, Term};
 use raftarium_sim::story::{Counts, Group, Meter, Topic};
 
 use super::{beginning_of_beat, primer};
 use crate::picture::primer::Concept;
 use crate::picture::ring::region::Marked;
-use crate::picture::words::Word;
+use crate::picture::words::{Word, Words};
 use crate::state::State;
 use crate::state::learn::lesson::Taught;
 
@@ -30,8 +31,6 @@ pub(crate) fn meter(state: &State) -> Option<Meter> {
         return Some(meter);
     }
 
-    // The tour has no words for a second candidate.
-    meter.rival = None;
     let primer = primer(state);
     let (concept, label) = if meter.counts == Counts::Copies {
         (Concept::Replication, Word::Copies)
@@ -39,11 +38,60 @@ pub(crate) fn meter(state: &State) -> Option<Meter> {
         (Concept::Votes, Word::VotesCounted)
     };
     primer.words.text(label).clone_into(&mut meter.label);
+    name_candidates(&mut meter, &primer.words);
     primer.shows(concept).then_some(meter)
 }
 
-/// Returns the count that the displayed beat is about. A finished count ends with its beat.
+/// Names the two candidates of a meter that has a rival.
+fn name_candidates(meter: &mut Meter, words: &Words) {
+    let Some(rival) = &mut meter.rival else { return };
+    rival.label = words.fill(Word::VotesFor, &[("server", &rival.by)]);
+    meter.label = words.fill(Word::VotesFor, &[("server", &meter.by)]);
+}
+
+/// Returns the count that the displayed beat is about.
+///
+/// The story's count ends with the decision, but a caption goes on to tell of the later copies and of the loser's votes.
 fn of_beat(state: &State) -> Option<Meter> {
+    match of_story(state) {
+        Some(meter) if meter.counts == Counts::Copies => Some(with_later_copies(meter, &state.run.view)),
+        Some(meter) if !meter.is_enough() => Some(meter),
+        decided => of_winner_and_loser(state).or(decided),
+    }
+}
+
+/// Adds the followers that have acknowledged the entry after its commit.
+fn with_later_copies(mut meter: Meter, view: &View) -> Meter {
+    let leader = view.servers.iter().find(|server| server.id == meter.by && server.term == meter.term);
+    let (Some(leader), Some(entry), [group]) = (leader, meter.entry, &mut meter.groups[..]) else { return meter };
+
+    for follower in leader.followers.iter().filter(|follower| follower.matched >= entry.index) {
+        if leader.membership.is_voter(follower.id) && !group.counted.contains(&follower.id) {
+            group.counted.push(follower.id);
+        }
+    }
+    meter
+}
+
+/// Returns the votes of the latest winner, beside those of a candidate of the same term that doesn't know of its defeat.
+fn of_winner_and_loser(state: &State) -> Option<Meter> {
+    let story = state.run.story();
+    let mut meters = story.finished().rev().filter_map(|line| line.meter.as_ref());
+    let winner = meters.find(|meter| meter.counts == Counts::Votes && meter.is_enough())?;
+    let [group] = &winner.groups[..] else { return None };
+
+    let mut servers = state.run.view.servers.iter();
+    let loser = servers.find(|server| server.role == Some(Role::Candidate) && server.term == winner.term)?;
+    let counted = loser.votes.iter().filter(|vote| vote.granted).map(|vote| vote.from).collect();
+    let rival = Meter { by: loser.id, groups: vec![Group { counted, ..*group }], ..winner.clone() };
+
+    let mut meter = Meter { rival: Some(Box::new(rival)), ..winner.clone() };
+    name_candidates(&mut meter, &Words::default());
+    Some(meter)
+}
+
+/// Returns the count of the story that belongs to the displayed beat. A finished count ends with its beat.
+fn of_story(state: &State) -> Option<Meter> {
     let (headline, begins) = (&*state.run.headline.line, beginning_of_beat(state));
     if Some(headline.at) > begins {
         return headline.meter.clone();

@@ -3,6 +3,7 @@
 //! The checks look at the data that the ring, the logs and the meter draw, and compare it with the trace.
 
 mod attacks;
+mod motion;
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -45,6 +46,39 @@ fn turned(state: &Rc<State>, turn: Turn) -> Rc<State> {
     after(Rc::clone(state), [PlaceAction::Learn(turn).into()])
 }
 
+/// Lets `watch` play all beats from the displayed one on, with each answer to each question.
+fn walk(mut state: Rc<State>, watch: &mut impl FnMut(Rc<State>) -> Rc<State>) {
+    loop {
+        state = walk_answers(state, watch);
+        let taught = state.place.lesson().expect("a lesson");
+        if taught.ends() && !taught.offers_deeper() {
+            return;
+        }
+        state = turned(&state, if taught.offers_deeper() { Turn::Deeper } else { taught.presented() });
+    }
+}
+
+/// Lets `watch` play the displayed beat, and the consequences of all its answers. Returns the end of the beat.
+fn walk_answers(state: Rc<State>, watch: &mut impl FnMut(Rc<State>) -> Rc<State>) -> Rc<State> {
+    let mut state = watch(state);
+    let taught = state.place.lesson().expect("a lesson").clone();
+
+    let choices = taught.question().map_or(&[][..], |question| &question.choices);
+    for (answer, choice) in choices.iter().enumerate().filter(|(_, choice)| !choice.path.beats.is_empty()) {
+        state = watch(turned(&state, Turn::Answer(answer)));
+        for _ in 1..choice.path.beats.len() {
+            state = watch(turned(&state, Turn::Next));
+        }
+
+        // All states share one timeline, so the way back must go through the reducer, too.
+        for _ in &choice.path.beats {
+            state = turned(&state, Turn::Back);
+        }
+        assert_eq!(state.place.lesson().and_then(Taught::shown), taught.shown());
+    }
+    state
+}
+
 /// A reader who watches a lesson, and notes whatever is untrue.
 #[derive(Default)]
 struct Viewer {
@@ -59,37 +93,8 @@ struct Viewer {
 }
 
 impl Viewer {
-    /// Watches all beats from the displayed one on, with each answer to each question.
-    fn watch_all(&mut self, mut state: Rc<State>) {
-        loop {
-            state = self.watch_answers(state);
-            let taught = state.place.lesson().expect("a lesson");
-            if taught.ends() && !taught.offers_deeper() {
-                return;
-            }
-            state = turned(&state, if taught.offers_deeper() { Turn::Deeper } else { taught.presented() });
-        }
-    }
-
-    /// Watches the displayed beat, and the consequences of all its answers. Returns the end of the beat.
-    fn watch_answers(&mut self, state: Rc<State>) -> Rc<State> {
-        let mut state = self.watch_beat(state);
-        let taught = state.place.lesson().expect("a lesson").clone();
-
-        let choices = taught.question().map_or(&[][..], |question| &question.choices);
-        for (answer, choice) in choices.iter().enumerate().filter(|(_, choice)| !choice.path.beats.is_empty()) {
-            state = self.watch_beat(turned(&state, Turn::Answer(answer)));
-            for _ in 1..choice.path.beats.len() {
-                state = self.watch_beat(turned(&state, Turn::Next));
-            }
-
-            // All states share one timeline, so the way back must go through the reducer, too.
-            for _ in &choice.path.beats {
-                state = turned(&state, Turn::Back);
-            }
-            assert_eq!(state.place.lesson().and_then(Taught::shown), taught.shown());
-        }
-        state
+    fn watch_all(&mut self, state: Rc<State>) {
+        walk(state, &mut |state| self.watch_beat(state));
     }
 
     fn watch_beat(&mut self, mut state: Rc<State>) -> Rc<State> {
@@ -249,7 +254,7 @@ impl Frame<'_> {
         if let Some(meter) = meter(self.state).filter(|_| self.scene.marked.is_empty()) {
             let is_asked = self.cast.clients.iter().any(|client| client.way().is_some());
             let is_counting = match meter.entry {
-                _ if meter.is_enough() => false,
+                _ if meter.is_enough() => meter.rival.as_ref().is_some_and(|it| role(it.by) == Some(Role::Candidate)),
                 Some(_) => role(meter.by) == Some(Role::Leader),
                 None => matches!(role(meter.by), Some(Role::Candidate | Role::PreCandidate)),
             };
@@ -347,9 +352,17 @@ fn every_frame_of_the_lessons_is_true() {
 
 #[test]
 fn the_tour_invites_only_the_clicks_that_do_something() {
-    let cases = [("welcome", ""), ("choose", "S1 S2 S3"), ("bad-moment", "S1"), ("your-leader", "S1 S2 S3")];
+    let cases = [
+        ("welcome", ""),
+        ("choose", "S1 S2 S3"),
+        ("bad-moment", "S1"),
+        ("your-leader", "S1 S2 S3"),
+        ("pick", "S2 S3 S4 S5"),
+    ];
     for (screen, expected) in cases {
-        let discs = Cast::on_laptop(&scene_of(&fixture::tour(&format!("#tour&screen={screen}")))).discs;
+        let state =
+            after(fixture::tour(&format!("#tour&screen={screen}")), [PlaybackAction::Frame(FRAME.into()).into()]);
+        let discs = Cast::on_laptop(&scene_of(&state)).discs;
         let buttons = discs.iter().filter(|disc| disc.press != Press::DoesNothing).map(|disc| disc.id.to_string());
         assert_eq!(Vec::from_iter(buttons).join(" "), expected, "{screen}");
     }
@@ -363,6 +376,39 @@ fn the_meter_of_the_tour_counts_what_its_screen_is_about() {
         let state = Viewer::default().watch_beat(fixture::tour(&format!("#tour&screen={screen}")));
         assert_eq!(meter(&state).map(|meter| meter.label).as_deref(), expected, "{screen}");
     }
+}
+
+/// Returns the rows of the meter at the end of the displayed beat, such as `votes for S2: 1`.
+fn rows_at_end(state: Rc<State>) -> Vec<String> {
+    let until = state.place.lesson().and_then(Taught::shown).expect("a beat").until;
+    let mut state = State::clone(&state);
+    state.go(|timeline| timeline.seek(until));
+
+    let meter = meter(&state).expect("a meter");
+    let rows = [Some(&meter), meter.rival.as_deref()].into_iter().flatten();
+    let mut rows = Vec::from_iter(rows.map(|row| format!("{}: {}", row.label, row.groups[0].counted.len())));
+    rows.sort();
+    rows
+}
+
+#[test]
+fn the_meter_of_the_tour_counts_every_copy_and_both_candidates_of_a_split_vote() {
+    let rows = |screen: &str| rows_at_end(fixture::tour(&format!("#tour&screen={screen}")));
+    assert_eq!(rows("copies"), ["copies: 3"]);
+    assert_eq!(rows("split-vote"), ["votes for S2: 1", "votes for S3: 1"]);
+    assert_eq!(rows("tie&lang=zh-Hans"), ["S2 的选票: 1", "S3 的选票: 1"]);
+    assert_eq!(rows("tie-break"), ["votes: 2"]);
+}
+
+#[test]
+fn the_meter_of_a_lesson_keeps_the_loser_of_an_election_while_it_is_a_candidate() {
+    let mut state = lessons().swap_remove(1);
+    while !state.place.lesson().and_then(Taught::shown).expect("a beat").says.contains("**Election Safety**") {
+        let taught = state.place.lesson().expect("a lesson");
+        assert!(!taught.ends(), "no beat tells of the loser");
+        state = turned(&state, taught.presented());
+    }
+    assert_eq!(rows_at_end(state), ["votes for S1: 3", "votes for S5: 2"]);
 }
 
 #[test]

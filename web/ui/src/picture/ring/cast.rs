@@ -83,7 +83,9 @@ fn reduced(whole: &View, primer: &Primer) -> Rc<View> {
     let mut view = whole.clone();
     for server in &mut view.servers {
         // A candidate's new timeout would be the longest arc, just when a text says that its time has run out first.
-        let is_waiting = server.role == Some(Role::Follower) && primer.shows(Concept::Timeouts);
+        // It matters only after a refusal, because then the candidate may have to try again.
+        let is_refused = server.role == Some(Role::Candidate) && server.votes.iter().any(|vote| !vote.granted);
+        let is_waiting = (server.role == Some(Role::Follower) || is_refused) && primer.shows(Concept::Timeouts);
         server.deadline.take_if(|deadline| deadline.timer != Timer::Election || !is_waiting);
 
         server.writes = 0;

@@ -122,6 +122,7 @@ pub(crate) fn find(scene: &Scene<'_>, wish: Wish<'_>, selected: Subject) -> Vec<
             found.extend(terms::definitions(wish.glossary, &words));
             found.extend(similar_questions(wish, &words));
             found.extend(terms::tour(wish.glossary, &words));
+            found.extend(terms::chinese_tour(&words));
             found.extend(wish.stories.iter().flat_map(|&(shelf, cards)| stories(shelf, cards, wish.glossary, &words)));
         }
     }

@@ -6,11 +6,43 @@ use crate::common::library::keywords;
 use crate::common::library::listing::Row;
 use crate::facts::glossary::Glossary;
 use crate::lab::actions::verbs::find::{Hit, Kind, after_actions, score};
+use crate::state::Wanted;
 
 /// Each of these words lists all definitions.
 const GLOSSARY_WORDS: [&str; 4] = ["glossary", "define", "definition", "definitions"];
 /// The words around a term in a question such as "What is a quorum?".
 const QUESTION_WORDS: [&str; 5] = ["what", "is", "are", "does", "mean"];
+
+/// The topics that a reader may look up in Chinese, each with the screen of the translated tour that shows it.
+const CHINESE_TOPICS: [(&str, &str); 14] = [
+    ("脑裂", "two-leaders"),
+    ("选举超时", "timeout"),
+    ("多数派", "majority"),
+    ("选票瓜分", "tie"),
+    ("平票", "tie"),
+    ("选举", "election"),
+    ("领导者", "leader"),
+    ("任期", "term"),
+    ("心跳", "heartbeats"),
+    ("日志", "log"),
+    ("提交", "committed"),
+    ("宕机", "missed"),
+    ("分区", "partition"),
+    ("共识", "consensus"),
+];
+
+/// Returns a screen of the Chinese tour for each topic in the words. Chinese has no spaces, so a word can be a whole question.
+pub(super) fn chinese_tour(words: &[String]) -> Vec<(u32, Hit)> {
+    let mut found = Vec::new();
+    for (topic, screen) in CHINESE_TOPICS {
+        if words.iter().any(|word| word.contains(topic)) {
+            let (wanted, text) = (Wanted::tour_at(screen, "zh-Hans"), "十分钟看懂 Raft".to_owned());
+            let row = Row { wanted, title: topic.to_owned(), source: String::new(), text };
+            found.push((after_actions(0, words), Hit::of_row(Kind::Lessons, row)));
+        }
+    }
+    found
+}
 
 /// Returns the tour with its score, if it matches the words.
 pub(super) fn tour(glossary: &Glossary, words: &[String]) -> Option<(u32, Hit)> {
@@ -36,4 +68,23 @@ pub(super) fn definitions(glossary: &Glossary, words: &[String]) -> Vec<(u32, Hi
         }
     }
     found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::fixture::{self, after};
+    use crate::lab::actions::verbs::find::Gives;
+    use crate::state::{Action, OpenAction};
+
+    #[test]
+    fn a_chinese_question_leads_to_its_screen_of_the_chinese_tour() {
+        for (question, screen) in CHINESE_TOPICS.into_iter().chain([("为什么需要多数派", "majority")]) {
+            let (_, hit) = chinese_tour(&[question.to_owned()]).swap_remove(0);
+            let Gives::Action(Action::Open(OpenAction::Want(wanted))) = hit.gives else { panic!("{question}") };
+
+            let state = after(fixture::start(), [fixture::open_tour(&wanted)]);
+            assert_eq!(state.link(None), Ok(format!("#tour&screen={screen}&lang=zh-Hans")));
+        }
+    }
 }

@@ -35,6 +35,9 @@ pub(super) struct Plan {
     /// The screens of the editions before the third, in the order in which saved places count them.
     #[serde(default)]
     earlier: Vec<String>,
+    /// The same for the third edition.
+    #[serde(default)]
+    third_edition: Vec<String>,
     /// The screens that are gone, each with the screen that its readers get instead.
     #[serde(default)]
     replaced: BTreeMap<String, String>,
@@ -47,6 +50,15 @@ impl Plan {
             return Err(invalid(PLAN, &"it lists no language"));
         }
         Ok(plan)
+    }
+
+    /// Returns the screen that had this number in an earlier edition. `None` if the number counts today's screens.
+    fn screen_in(&self, edition: Edition, beat: usize) -> Option<&String> {
+        match edition {
+            Edition::First | Edition::Second => self.earlier.get(beat),
+            Edition::Third => self.third_edition.get(beat),
+            Edition::Fourth => None,
+        }
     }
 
     /// Returns today's name of a screen.
@@ -79,7 +91,7 @@ pub(crate) fn open(plan: &str, lesson: &str, languages: &[String], wanted: &Want
 
     let screens = screens::screens(&start, &plan);
     let chapters = screens::chapters(&screens, &plan);
-    let saved = plan.earlier.get(wanted.beat).filter(|_| wanted.edition != Edition::Third).cloned();
+    let saved = plan.screen_in(wanted.edition, wanted.beat).cloned();
     let guide = Guide { contents: Rc::new(Contents { plan, screens, chapters, languages }), chosen: None };
 
     // A newcomer with a damaged link is better served by the start of the tour than by an error in the lab.

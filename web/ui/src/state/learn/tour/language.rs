@@ -72,6 +72,14 @@ impl Language {
                 }
             }
         }
+
+        // Those texts may introduce terms that the translation doesn't know either.
+        let terms = &mut Rc::make_mut(&mut self.glossary).terms;
+        for (key, definition) in &original.glossary.terms {
+            if !terms.contains_key(key) {
+                terms.insert(key.clone(), definition.clone());
+            }
+        }
     }
 
     /// Whether the language suits a reader who asks for this tag.

@@ -41,6 +41,12 @@ impl Wanted {
         Self::new(Shelf::Lessons, TOUR)
     }
 
+    /// Returns the request for a screen of the tour, in the language with this tag.
+    pub(crate) fn tour_at(screen: &str, language: &str) -> Self {
+        let in_tour = TourLink { screen: Some(screen.to_owned()), language: Some(language.to_owned()) };
+        Self { in_tour, ..Self::tour() }
+    }
+
     pub(crate) fn is_tour(&self) -> bool {
         self.shelf == Shelf::Lessons && self.name == TOUR
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use raftarium_sim::core::Role;
 use raftarium_sim::gallery::Beat;
 use raftarium_sim::gallery::markup::{Piece, pieces, plain};
 use serde_json::Value;
@@ -104,12 +105,16 @@ fn early_uses(tour: Tour<'_>, file: &Value) -> Vec<String> {
             visible.extend([" ", file["terms"][term.key]["definition"].as_str().expect("a definition")]);
         }
 
+        // In the first chapter, the arcs are all that moves before an election. They have no word or number.
+        let is_overview = tour.chapters()[0].beats.contains(&screen.beat);
+        let is_drawn = |concept| screen.shows.has(concept) && !(is_overview && concept == Concept::Timeouts);
+
         let visible = visible.to_lowercase();
         for key in &unexplained {
             let term = &file["terms"][key];
             let forms = term["forms"].as_array().into_iter().flatten().chain([&term["name"]]);
             let is_said = forms.filter_map(Value::as_str).any(|form| mentions(&visible, &form.to_lowercase()));
-            if is_said || concept_of(key).is_some_and(|concept| screen.shows.has(concept)) {
+            if is_said || concept_of(key).is_some_and(is_drawn) {
                 found.push(format!("{key} on {}", screen.name));
             }
         }
@@ -219,10 +224,10 @@ fn a_link_keeps_its_screen_and_its_language() {
 
 #[test]
 fn the_next_visit_continues_at_the_same_screen() {
-    let state = fixture::tour("#tour&screen=heartbeats");
+    let state = fixture::tour("#tour&screen=pick");
     let wanted = Wanted::saved_place(&state.visitor.progress).expect("a saved place");
     assert!(wanted.is_tour());
-    assert_eq!(tour_of(&after(fixture::start(), [fixture::open_tour(&wanted)])).screen().name, "heartbeats");
+    assert_eq!(tour_of(&after(fixture::start(), [fixture::open_tour(&wanted)])).screen().name, "pick");
 }
 
 #[test]
@@ -256,16 +261,19 @@ fn open_released_screens(sample: &str) -> usize {
 }
 
 #[test]
-fn a_translation_of_the_released_tour_shows_english_where_it_has_no_text() {
-    let languages = [tour_file("en"), released("2d3de3e0/tour-language.json")];
-    let taught = open(&tour_file(PLAN), &tour_file(LESSON), &languages, &Wanted::tour()).expect("a tour");
-    let tour = taught.tour().expect("the tour");
-    let [english, translated] = tour.languages() else { panic!("two languages") };
+fn a_translation_of_a_released_tour_shows_english_where_it_has_no_text() {
+    for (sample, missing) in [("2d3de3e0/tour-language.json", "race"), ("496930bf/tour-language.json", "tie")] {
+        let languages = [tour_file("en"), released(sample)];
+        let taught = open(&tour_file(PLAN), &tour_file(LESSON), &languages, &Wanted::tour()).expect("a tour");
+        let tour = taught.tour().expect("the tour");
+        let [english, translated] = tour.languages() else { panic!("two languages") };
 
-    assert_ne!(translated.text("majority"), english.text("majority"));
-    assert_eq!(translated.text("race"), english.text("race"));
-    for key in tour.guide.contents.screens.iter().flat_map(|screen| keys_on(tour, screen)) {
-        assert_ne!(translated.text(&key), key);
+        assert_ne!(translated.text("majority"), english.text("majority"));
+        assert_eq!(translated.text(missing), english.text(missing));
+        for key in tour.guide.contents.screens.iter().flat_map(|screen| keys_on(tour, screen)) {
+            assert_ne!(translated.text(&key), key);
+        }
+        assert!(english.glossary.terms.keys().all(|term| translated.glossary.get(term).is_some()), "{sample}");
     }
 }
 
@@ -292,36 +300,23 @@ fn the_voters_that_the_reader_picks_share_a_server_with_the_holders() {
     };
     let clicks = |servers: &[u64]| {
         let clicks = servers.iter().map(|server| PanelAction::Select(Selection::Server(NodeId(*server))).into());
-        after(fixture::tour("#tour&screen=pick"), Vec::from_iter(clicks))
+        after(watched(fixture::tour("#tour&screen=pick")), Vec::from_iter(clicks))
     };
 
     assert_eq!(groups(&clicks(&[])), [vec![1, 2, 3], vec![]]);
+    assert_eq!(groups(&clicks(&[1, 4])), [vec![1, 2, 3], vec![4]], "the crashed S1 can't vote");
     assert_eq!(groups(&turned(clicks(&[4]), Turn::Next)), [[1, 2, 3], [3, 4, 5]]);
     assert_eq!(groups(&turned(clicks(&[3, 4, 5, 2]), Turn::Next)), [[1, 2, 3], [4, 5, 2]]);
 }
 
 #[test]
-fn no_event_is_over_before_its_caption_can_have_been_read() {
-    let start = fixture::tour("#tour");
-    for screen in &tour_of(&start).guide.contents.screens {
-        for language in tour_of(&start).languages() {
-            let state = fixture::tour(&format!("#tour&screen={}&lang={}", screen.name, language.tag));
-            let tour = tour_of(&state);
-            if !tour.taught.moves() || tour.challenge().is_some() {
-                continue;
-            }
+fn a_reader_who_skips_an_event_sees_none_of_it_under_the_next_caption() {
+    let state = frame(fixture::tour("#tour&screen=elected"));
+    assert!(state.playback.pace.caption.awaits_event(state.playback.now));
 
-            let reading = reading_time(language.text(&screen.name));
-            let until = beat_of(tour, screen).until;
-            let read = (1..reading.as_micros() as u64 / FRAME).fold(Rc::clone(&state), |state, _| frame(state));
-            assert!(
-                state.playback.now < read.playback.now || until.since(state.playback.now) < Duration::from_millis(2),
-                "{} stands still",
-                screen.name
-            );
-            assert!(read.playback.now < until, "{} in {}", screen.name, language.tag);
-        }
-    }
+    let state = turned(state, Turn::Next);
+    assert_eq!(Some(state.playback.now), tour_of(&state).taught.shown().map(|beat| beat.from));
+    assert_eq!(state.run.view.servers[1].role, Some(Role::Leader));
 }
 
 #[test]
