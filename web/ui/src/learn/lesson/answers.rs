@@ -1,7 +1,6 @@
 //! The buttons that answer a question. They are never in the place of "Next", so a second click there gives no answer.
 
 use raftarium_sim::View;
-use raftarium_sim::core::NodeId;
 use yew::prelude::*;
 
 use super::wording::Wording;
@@ -19,21 +18,19 @@ pub(super) fn answers(dispatch: &Dispatch, taught: &Taught, view: &View, wording
         return None;
     }
 
+    let answer = |position| on(dispatch, PlaceAction::Learn(Turn::Answer(position)));
     let mut buttons = Vec::new();
-    let mut add = |text: &str, server: Option<NodeId>, pressed: Option<bool>| {
-        let (pick, pressed) = (server.map(|server| server.to_string()), pressed.map(|pressed| pressed.to_string()));
-        let onclick = on(dispatch, PlaceAction::Learn(Turn::Answer(buttons.len())));
-        buttons.push(html! { <button type="button" class="button" data-pick={pick} aria-pressed={pressed} {onclick}>{ text }</button> });
-    };
-
     if let Some(([one, two], size)) = taught.groups() {
         let group = if one.len() < size { one } else { two };
-        for server in view.servers.iter().filter(|server| taught.may_mark(server)).map(|server| server.id) {
-            add(&server.to_string(), Some(server), Some(group.contains(&server)));
+        for (position, server) in view.servers.iter().enumerate() {
+            let (name, pressed) = (server.id.to_string(), group.contains(&server.id).to_string());
+            let (onclick, disabled) = (answer(position), !taught.may_mark(server));
+            buttons.push(html! { <button type="button" class="button" data-pick={name.clone()} aria-pressed={pressed} {disabled} {onclick}>{ name }</button> });
         }
     } else {
-        for choice in &question.choices {
-            add(wording.text(&choice.text), Taught::server_of(choice), None);
+        for (position, choice) in question.choices.iter().enumerate() {
+            let (pick, onclick) = (Taught::server_of(choice).map(|server| server.to_string()), answer(position));
+            buttons.push(html! { <button type="button" class="button" data-pick={pick} {onclick}>{ wording.text(&choice.text) }</button> });
         }
     }
 

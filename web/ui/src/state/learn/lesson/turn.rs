@@ -100,7 +100,7 @@ impl Taught {
         let mut servers = view.servers.iter().filter(|server| self.may_mark(server)).map(|server| server.id);
 
         match turn {
-            Turn::Answer(position) => servers.nth(position),
+            Turn::Answer(position) => view.servers.get(position).filter(|it| self.may_mark(it)).map(|it| it.id),
             Turn::Reveal if self.question().is_some() => {
                 // Unmarked servers come first, to show that two majorities must overlap.
                 let unmarked = servers.clone().find(|id| !self.marks.contains(id));
@@ -114,7 +114,7 @@ impl Taught {
     /// Returns the answer or the mark that a server stands for.
     fn answer_of(&self, server: NodeId, view: &View) -> Option<usize> {
         if self.group_size().is_some() {
-            return view.servers.iter().filter(|other| self.may_mark(other)).position(|other| other.id == server);
+            return view.servers.iter().position(|other| other.id == server);
         }
         self.choice(|choice| Self::server_of(choice) == Some(server))
     }

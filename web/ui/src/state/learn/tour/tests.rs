@@ -305,6 +305,7 @@ fn the_voters_that_the_reader_picks_share_a_server_with_the_holders() {
 
     assert_eq!(groups(&clicks(&[])), [vec![1, 2, 3], vec![]]);
     assert_eq!(groups(&clicks(&[1, 4])), [vec![1, 2, 3], vec![4]], "the crashed S1 can't vote");
+    assert_eq!(groups(&turned(clicks(&[]), Turn::Answer(3)))[1], [4], "the key 4 picks S4");
     assert_eq!(groups(&turned(clicks(&[4]), Turn::Next)), [[1, 2, 3], [3, 4, 5]]);
     assert_eq!(groups(&turned(clicks(&[3, 4, 5, 2]), Turn::Next)), [[1, 2, 3], [4, 5, 2]]);
 }
