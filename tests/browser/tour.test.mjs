@@ -66,6 +66,7 @@ test("a tap sends a write, and the slider drags back through it", async (t) => {
 
 test("voters that include a holder of the entry get an explanation", async (t) => {
   const { page } = await open(t, "pick");
+  assert.ok(await page.locator("button[data-pick=S1]").isDisabled(), "the crashed S1 can't vote");
   for (const server of ["4", "5", "3"]) await page.keyboard.press(server);
   await page.getByText(english.page.overlap).waitFor();
 });
@@ -129,6 +130,17 @@ test("the wrong vote loses the write, and then the tour goes back to the vote", 
 test("the meter counts the votes", async (t) => {
   const { page } = await open(t, "majority");
   await page.locator(".meter .reached").getByText("S1").waitFor();
+});
+
+test("the meter of a split vote has a row for each candidate", async (t) => {
+  const { page } = await open(t, "tie");
+  assert.deepEqual(await page.locator(".meter .which").allTextContents(), ["votes for S2", "votes for S3"]);
+});
+
+test("a new term has the colour of its sentence, so that it doesn't look like the action", async (t) => {
+  const { page } = await open(t, "leader");
+  const colourOf = (selector) => page.locator(selector).evaluate((element) => getComputedStyle(element).color);
+  assert.equal(await colourOf(".question .introduced"), await colourOf(".detail .question"));
 });
 
 test("the right line makes the partition, and another line gets a hint", async (t) => {
