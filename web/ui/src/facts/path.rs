@@ -8,9 +8,9 @@ use crate::facts::progress::{EXAM, LESSONS, Progress, TOUR, number_of};
 /// The minutes that the tour's title promises.
 const TOUR_MINUTES: u32 = 10;
 /// The minutes of each lesson, without "Go deeper". A test in `state/learn/lesson/tests.rs` computes them.
-pub(crate) const LESSON_MINUTES: [u32; LESSONS as usize] = [3, 4, 3, 3, 2, 3, 2, 3, 3, 3];
+pub(crate) const LESSON_MINUTES: [u32; LESSONS as usize] = [3, 5, 4, 3, 3, 4, 3, 3, 3, 3];
 /// The same without the recap of the tour. A test in `state/learn/lesson/recap/tests.rs` computes them.
-pub(crate) const LESSON_MINUTES_AFTER_TOUR: [u32; LESSONS as usize] = [1, 2, 2, 1, 1, 3, 2, 3, 3, 3];
+pub(crate) const LESSON_MINUTES_AFTER_TOUR: [u32; LESSONS as usize] = [1, 2, 2, 1, 1, 4, 2, 3, 3, 3];
 /// An estimate for a few tries, the damage and the decision.
 pub(crate) const ATTACK_MINUTES: u32 = 3;
 /// An estimate for the task after a lesson.

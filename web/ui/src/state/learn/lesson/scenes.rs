@@ -7,10 +7,12 @@ use std::time::Duration;
 
 use raftarium_sim::gallery::{Beat, Scene};
 
+use crate::state::headline::words;
 use crate::state::learn::lecture::is_text_only;
 use crate::state::learn::lesson::Taught;
-use crate::state::pace::caption::reading_time;
 
+/// The speed at which people study a new subject: 180 words a minute. The pace of the picture assumes a quicker first reading.
+const STUDIED_WORDS_PER_SECOND: f64 = 3.0;
 /// The usual time for which the event of a beat goes on after its text has been read.
 const WATCHING: Duration = Duration::from_secs(3);
 
@@ -74,7 +76,7 @@ pub(super) fn minutes_for<'a>(beats: impl Iterator<Item = &'a Beat>) -> u32 {
 /// Returns the time to read a beat, to watch it, and to follow its longest answer.
 pub(in crate::state) fn time_for(beat: &Beat) -> Duration {
     let question = beat.question.as_ref().map_or("", |question| &question.text);
-    let reading = reading_time(&beat.says) + reading_time(question);
+    let reading = Duration::from_secs_f64((words(&beat.says) + words(question)) as f64 / STUDIED_WORDS_PER_SECOND);
     let watching = if beat.from < beat.until { WATCHING } else { Duration::ZERO };
 
     let answers = beat.question.iter().flat_map(|question| &question.choices);
