@@ -24,7 +24,7 @@ pub(super) fn caption(state: &State, attack: &Attack) -> Caption {
     let mut caption = match (attack.stage, attack.shown_damage(), attack.shown_step()) {
         (Stage::Open, ..) => goal(state, attack),
         (Stage::Before(next), ..) if attack.is_over => next_move(attack, next, view),
-        (Stage::Before(_), ..) => moving(state, attack),
+        (Stage::Before(_), ..) => moving(attack, view),
         (_, Some(damage), _) if attack.has_lied() => lied(attack, damage, view),
         (_, Some(damage), _) => damaged(attack, damage, view),
         (_, _, Some(step)) => Caption { lead: lead(None, &step.title, view), remarks: vec![text(&step.body, view)] },
@@ -72,7 +72,7 @@ fn goal(state: &State, attack: &Attack) -> Caption {
 
     if let Some(reason) = attack.dead_end(view) {
         remarks.push(remark("dead-end", html! { <strong>{ reason }</strong> }));
-    } else if attack.tells_story(view.now) {
+    } else if attack.tells_story() {
         remarks.push(story(state));
     } else if let Some(usage) = usage(attack) {
         remarks.push(remark("usage", usage.into()));
@@ -112,15 +112,12 @@ fn next_move(attack: &Attack, next: usize, view: &View) -> Caption {
     }
 }
 
-/// Names the last of the known moves, and tells what follows from it.
-fn moving(state: &State, attack: &Attack) -> Caption {
-    let view = &state.run.view;
+/// Names the last of the known moves, while its effect plays.
+fn moving(attack: &Attack, view: &View) -> Caption {
     let made = attack.moves_until(view.now);
     let above = made.last().map(|last| format!("{}: {}", position(attack, made.len() - 1), order(&last.what)));
     let sentence = if attack.by == By::Link { challenge(attack) } else { attack.level.task.clone() };
-
-    let remarks = Vec::from_iter(attack.tells_story(view.now).then(|| story(state)));
-    Caption { lead: lead(above.as_deref(), &sentence, view), remarks }
+    Caption { lead: lead(above.as_deref(), &sentence, view), remarks: Vec::new() }
 }
 
 /// Describes a damage that has not taken its whole effect yet.

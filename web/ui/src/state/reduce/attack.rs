@@ -82,9 +82,9 @@ impl State {
         let (attack, now) = (self.place.attack()?, self.playback.now);
 
         // Only a sentence that the caption shows needs time to be read.
-        let text = if attack.tells_story(now) { Text::Headline } else { Text::Caption };
+        let text = if attack.tells_story() { Text::Headline } else { Text::Caption };
         let step = self.playback.pace.advance(&self.run, text, now, None, real);
-        Some(attack.longest_frame(now, real).map_or(step, |longest| step.min(longest)))
+        Some(attack.adjust(step, now, real))
     }
 
     /// Carries out an action of the picture as a move: a click on a server, or a line across the network.

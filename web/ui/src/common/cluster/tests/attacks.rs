@@ -7,8 +7,8 @@ use crate::state::learn::attack::{Attack, AttackAction, OpenedLevel, Stage};
 
 /// An attack that nobody wins plays for ever, so the viewer watches each of its moves for this many frames.
 const FRAMES_PER_MOVE: usize = 300;
-/// Every other stage must end by itself within two minutes.
-const FRAMES_MAX: usize = 3_600;
+/// Every other stage must end by itself within 20 seconds.
+const FRAMES_MAX: usize = 600;
 
 fn attack(state: &State) -> &Attack {
     state.place.attack().expect("an attack")

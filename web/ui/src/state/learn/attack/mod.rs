@@ -37,6 +37,10 @@ use crate::state::{Shelf, Wanted};
 const READING: Duration = Duration::from_millis(320);
 /// The simulated time per second.
 const IDLE: Duration = Duration::from_millis(5);
+/// The least simulated time per second while people only watch. At the shared pace alone, a few elections take a minute.
+const WATCHING: Duration = Duration::from_millis(40);
+/// The most seconds for the known part of a run that people only watch.
+const WATCHING_SECONDS: u32 = 8;
 
 /// An attack on the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -277,12 +281,8 @@ impl Attack {
     }
 
     /// Whether the caption has the sentence of the lab, which tells what follows from the moves so far.
-    pub(crate) fn tells_story(&self, now: Instant) -> bool {
-        match self.stage {
-            Stage::Open => !self.is_untouched(),
-            Stage::Before(_) => !self.moves_until(now).is_empty(),
-            Stage::Damage | Stage::Loss | Stage::Decision | Stage::WithRule => false,
-        }
+    pub(crate) fn tells_story(&self) -> bool {
+        self.stage == Stage::Open && !self.is_untouched()
     }
 
     /// Whether the clock waits until people choose a message to lose. The client has only a few requests.
@@ -365,9 +365,15 @@ impl Attack {
         Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
     }
 
-    /// Returns the most simulated time for a frame that takes `real` time. `None` if only the shared pace decides.
-    pub(in crate::state) fn longest_frame(&self, now: Instant, real: Duration) -> Option<Duration> {
-        let is_idle = self.is_untouched() && now > self.level.begins + READING;
-        is_idle.then(|| IDLE.mul_f64(real.as_secs_f64()))
+    /// Adapts the simulated `step` that the shared pace has chosen for a frame that takes `real` time.
+    pub(in crate::state) fn adjust(&self, step: Duration, now: Instant, real: Duration) -> Duration {
+        let at_speed = |per_second: Duration| per_second.mul_f64(real.as_secs_f64());
+        let length = match self.stage {
+            Stage::Open if self.is_untouched() && now > self.level.begins + READING => return step.min(at_speed(IDLE)),
+            Stage::Open | Stage::Damage | Stage::Loss | Stage::Decision => return step,
+            Stage::Before(_) => self.moves.last(),
+            Stage::WithRule => self.ends().map_or(Duration::ZERO, |end| end.since(self.parts())),
+        };
+        step.max(at_speed(WATCHING.max(length / WATCHING_SECONDS)))
     }
 }

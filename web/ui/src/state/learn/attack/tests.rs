@@ -266,7 +266,8 @@ fn numbers_stay_small_while_people_read() {
     assert!(minute.playback.now < attack(&minute).level.begins + Duration::from_secs(1));
 
     let moved = after(minute, [cut(&[4, 5])]);
-    assert_eq!(attack(&moved).longest_frame(moved.playback.now, Duration::from_secs(1)), None);
+    let step = Duration::from_millis(100);
+    assert_eq!(attack(&moved).adjust(step, moved.playback.now, Duration::from_secs(1)), step);
 }
 
 #[test]
@@ -283,7 +284,7 @@ fn tools_are_limited_and_repairs_are_not() {
 
 #[test]
 fn a_shared_attack_runs_by_itself() {
-    let state = after(opened("100-cut-4-5_600-heal"), vec![PlaybackAction::Frame(100_000).into(); 600]);
+    let state = after(opened("100-cut-4-5_600-heal"), vec![PlaybackAction::Frame(100_000).into(); 200]);
     assert_eq!(attack(&state).stage, Stage::Damage);
     assert_eq!((attack(&state).by, state.visitor.progress.has_attack(4)), (By::Link, false));
 }
