@@ -78,6 +78,7 @@ fn draft(dice: &mut Dice, sorts: [Sort; 3]) -> Option<Question> {
 
     let mut picture = Picture::of_board(&board(known));
     picture.rows.extend(NAMES.iter().zip(proposals).enumerate().map(|(position, (name, log))| Row {
+        owner: None,
         facts: Vec::from(["for S3".into()]),
         begins_group: position == 0,
         choice: Some(position),

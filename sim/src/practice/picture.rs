@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, LogIndex, Term};
 
+use crate::notation::Owner;
 use crate::whiteboard::{Board, Role, State, id_of};
 
 /// Some named values above some logs.
@@ -40,6 +41,8 @@ pub struct Value {
 pub struct Row {
     /// The name, such as `S3`.
     pub name: String,
+    /// The look of the server's disc. Its term is 0 if the question doesn't tell it. `None` if the row is no server.
+    pub owner: Option<Owner>,
     /// Short facts, such as `term 3` and `voted for S2`.
     pub facts: Vec<String>,
     /// The entries, by rising index.
@@ -124,7 +127,11 @@ impl Picture {
                 Role::Down => Some("crashed"),
             };
             let facts = role.map(String::from).into_iter().chain([format!("term {}", state.term)]).collect();
-            Row { facts, ..Row::new(&id_of(position), state.log.iter().map(|cell| cell.term)) }
+            Row {
+                owner: Some(state.owner()),
+                facts,
+                ..Row::new(&id_of(position), state.log.iter().map(|cell| cell.term))
+            }
         };
         let rows = (0..after.len()).map(|at| row(at, &after[at]).after(&row(at, &before[at])));
         Self::of(rows.collect())
@@ -144,7 +151,8 @@ impl Value {
 impl Row {
     pub(super) fn new(name: &dyn ToString, terms: impl IntoIterator<Item = Term>) -> Self {
         let tiles = (1..).zip(terms).map(|(index, term)| Tile { index: LogIndex(index), term, ..Tile::default() });
-        Self { name: name.to_string(), tiles: tiles.collect(), ..Self::default() }
+        let owner = Owner { term: Term(0), role: Some(raftarium_core::Role::Follower) };
+        Self { name: name.to_string(), owner: Some(owner), tiles: tiles.collect(), ..Self::default() }
     }
 
     /// Marks the entries that have come or gone since `before`.

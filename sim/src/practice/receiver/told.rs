@@ -4,11 +4,12 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raftarium_core::LogIndex;
+use raftarium_core::{LogIndex, Role};
 
 use super::Form;
 use super::call::{Reaction, Receiver};
 use super::situation::Situation;
+use crate::notation::Owner;
 use crate::practice::logs::terms;
 use crate::practice::{Look, Outcome, Picture, Row, Scene, Tile, Value};
 
@@ -48,6 +49,7 @@ impl Form {
 
     fn row(self, Receiver { id, log, state }: &Receiver) -> Row {
         let mut row = Row::new(id, terms(log));
+        row.owner = Some(Owner { term: state.term, role: Some(Role::Follower) });
         row.facts.push(format!("term {}", state.term));
         match self {
             Self::Vote => row.facts.push(state.vote.map_or("no vote".into(), |vote| format!("voted for {vote}"))),
@@ -106,6 +108,7 @@ impl Situation {
         let mut scenes = Vec::from_iter(reached.map(scene));
 
         let last = &mut scenes.last_mut()?.picture.rows[place];
+        last.owner = after.owner;
         last.facts = after.facts;
         last.outcome = Some(Outcome { is_yes: reaction.is_yes, text: form.reply(reaction).into() });
         Some(scenes)

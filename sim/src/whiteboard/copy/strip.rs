@@ -56,7 +56,7 @@ impl Whiteboard {
     fn moment(&self, frame: &Frame, indexes: &[LogIndex]) -> Moment {
         let mut rows = Vec::new();
         for (name, state) in self.board.names().all().iter().zip(&frame.states) {
-            rows.push(Row { owner: Some(state.owner()), ..state.to_row(rows.len(), name, indexes) });
+            rows.push(state.to_row(rows.len(), name, indexes));
         }
         let mut picture = Picture::new(indexes, rows);
         picture.show_cuts(&|from, to| frame.states[from].group != frame.states[to].group);
@@ -82,10 +82,18 @@ impl State {
         facts.push(format!("term {}", self.term));
 
         let cells = indexes.iter().map(|&index| Cell::new(index, self.tile(index))).collect();
-        Row { number, name: name.into(), facts, cells, commit: Some(self.commit), ..Row::default() }
+        Row {
+            number,
+            name: name.into(),
+            owner: Some(self.owner()),
+            facts,
+            cells,
+            commit: Some(self.commit),
+            ..Row::default()
+        }
     }
 
-    const fn owner(&self) -> Owner {
+    pub(crate) const fn owner(&self) -> Owner {
         let role = match self.role {
             Role::Follower => Some(raft::Role::Follower),
             Role::Candidate => Some(raft::Role::Candidate),

@@ -138,6 +138,7 @@ impl Drawing<'_> {
         notation::Row {
             number: position,
             name: row.name.clone(),
+            owner: row.owner,
             facts: row.facts.clone(),
             cells: cells.collect(),
             commit: commit_index(row),

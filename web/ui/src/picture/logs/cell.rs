@@ -84,6 +84,8 @@ fn content(Props { cell, owner, server, ids, primer, .. }: &Props) -> Option<Htm
 fn entry(tile: &Tile, button: Option<Button>, place: &str, primer: &Primer) -> VTag {
     let mut class = classes!("cell", term::class(tile.term));
     class.extend(SPOKEN.into_iter().chain(SILENT).filter(|mark| tile.has(*mark)).map(class_of));
+    let is_bare = tile.command.is_empty() && has_term(tile, primer);
+    class.push(is_bare.then_some("bare"));
     class.push((tile.commitment == Commitment::Receipt).then_some("is-receipt"));
     class.push(tile.news.map(|news| match news {
         News::Arrived => "just-arrived",
@@ -103,6 +105,10 @@ fn entry(tile: &Tile, button: Option<Button>, place: &str, primer: &Primer) -> V
     }
     element.add_attribute("aria-label", accessible_name(tile, place, primer) + button.map_or("", verdict));
 
+    // The style sheet writes the word "term" into this element, if the cell has room for it.
+    if is_bare {
+        element.add_child(html! { <small /> });
+    }
     if let Some(note) = tile.note {
         element.add_child(html! { <mark>{ note }</mark> });
     }

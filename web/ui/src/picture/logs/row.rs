@@ -111,7 +111,7 @@ pub(super) fn Name(props: &NameProps) -> Html {
         </>
     };
 
-    let class = classes!("owner", props.has_changed.then_some("has-changed"));
+    let class = classes!("owner", props.owner.map(|_| "has-disc"), props.has_changed.then_some("has-changed"));
     let Some(button) = props.button else {
         let class = classes!("whose", class);
         return html! { <div {class} id={props.id.clone()} role="rowheader" aria-colindex="1">{ words }</div> };
