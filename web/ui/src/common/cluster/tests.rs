@@ -120,6 +120,7 @@ impl Viewer {
         let frame = Frame { state, cast: Cast::on_laptop(&scene), scene, records: &stored[..state.run.record_count()] };
 
         let mut flaws = frame.outdated_labels();
+        flaws.extend(crate::picture::ring::tests::misplaced_clients(&frame.scene));
         for message in frame.cast.messages.iter() {
             flaws.extend(self.check_message(&frame, message));
         }

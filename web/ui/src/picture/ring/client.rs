@@ -71,6 +71,15 @@ pub(super) fn active(ring: &Ring, view: &View, words: &Words) -> Vec<Client> {
     clients
 }
 
+/// Returns the place of the server that each client has asked last.
+pub(super) fn asked(ring: &Ring, view: &View) -> Vec<Option<usize>> {
+    let server_of = |id: ClientId| {
+        let request = view.requests.iter().rfind(|request| request.client == id)?;
+        Some(ring.plan.numbering.place(request.server)).filter(|server| *server < ring.servers.len())
+    };
+    (1..=ring.clients.len() as u32).map(ClientId).map(server_of).collect()
+}
+
 fn knowledge(request: &Request, words: &Words, seat: Seat) -> Knowledge {
     let result = match &request.status {
         RequestStatus::Answered { answer: Answer::Committed { result, .. } | Answer::Read { result, .. }, .. } => {
@@ -151,7 +160,7 @@ fn draw(ring: &Ring, client: &Client, name: &str, oninput: &Callback<Input>) -> 
         classes!("client", knowledge.map(|it| it.standing.class()), lost, onclick.is_some().then_some("asks-on-click"));
     html! {
         <g key={client.id.0} {class} data-subject={Subject::Client(client.id).mark()} {onclick}>
-            if let Some([from, to]) = client.way() {
+            if let Some([from, to]) = client.way().filter(|&[from, to]| ring.has_wire(from, to)) {
                 <path class="way" d={ring.way(from, to).path.clone()} />
             }
             <rect x={px(x - half.x)} y={px(y - half.y)} width={px(half.x * 2.0)} height={px(half.y * 2.0)} rx={px(0.65 * font)} />

@@ -19,6 +19,8 @@ const CLEAR: f64 = 7.0;
 pub(crate) struct Divide {
     /// The pieces of the line. Empty if all servers are in one group.
     pub(crate) lines: Vec<Route>,
+    /// The line around each fenced run, continued beyond the edges of the picture.
+    pub(super) borders: Vec<Vec<Point>>,
     /// The ends of the links that join the runs of a group.
     pub(crate) bridges: Vec<[usize; 2]>,
     /// The group of each server.
@@ -31,27 +33,37 @@ impl Divide {
         let side = |at: usize| groups.iter().position(|group| group.contains(&at)).unwrap_or(0);
         let sides: Vec<usize> = (0..count).map(side).collect();
         let largest = (0..groups.len()).max_by_key(|at| groups[*at].len()).unwrap_or(0);
-        let borders: Vec<usize> = (0..count).filter(|at| sides[*at] != sides[(at + 1) % count]).collect();
+        let gaps: Vec<usize> = (0..count).filter(|at| sides[*at] != sides[(at + 1) % count]).collect();
 
-        let (mut fences, mut tails, mut bridges) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut fences, mut ends, mut bridges) = (Vec::new(), Vec::new(), Vec::new());
+        let mut tails = vec![None; count];
         let mut last_of_group = vec![None; groups.len()];
-        for (number, &before) in borders.iter().enumerate() {
-            let (first, last) = ((before + 1) % count, borders[(number + 1) % borders.len()]);
+        for (number, &before) in gaps.iter().enumerate() {
+            let (first, last) = ((before + 1) % count, gaps[(number + 1) % gaps.len()]);
             if sides[first] == largest {
                 continue;
             }
             let fence = fence(ring, &room, before, last);
-            tails.push(tail(ring, &room, before, fence.points[1]));
+            tails[before] = Some(tail(ring, &room, before, fence.points[1]));
             // Two fences that meet share a tail.
             if sides[(last + 1) % count] == largest {
-                tails.push(tail(ring, &room, last, fence.points[fence.points.len() - 2]));
+                tails[last] = Some(tail(ring, &room, last, fence.points[fence.points.len() - 2]));
             }
             fences.push(fence);
+            ends.push([before, last]);
             bridges.extend(last_of_group[sides[first]].replace(last).map(|earlier| [earlier, first]));
         }
 
-        fences.append(&mut tails);
-        Self { lines: fences, bridges, sides }
+        let mut borders = Vec::new();
+        for (fence, ends) in fences.iter().zip(ends) {
+            let [mut entry, exit] =
+                ends.map(|at| tails[at].as_ref().map_or_else(Vec::new, |tail| continued(ring, tail)));
+            entry.reverse();
+            borders.push([entry, fence.points.clone(), exit].concat());
+        }
+
+        fences.extend(tails.into_iter().flatten());
+        Self { lines: fences, borders, bridges, sides }
     }
 
     /// Whether two servers are in different groups.
@@ -74,6 +86,14 @@ impl Divide {
         let last = (0..STEPS).find(|step| is_behind(f64::from(step + 1) / f64::from(STEPS)));
         f64::from(last.unwrap_or(STEPS)) / f64::from(STEPS)
     }
+}
+
+/// Returns the points of a tail, and one more beyond the edge of the picture. The eye continues the line in this way.
+fn continued(ring: &Ring, tail: &Route) -> Vec<Point> {
+    let before = tail.points[tail.points.len() - 2];
+    let from = if before.distance(tail.end()) < 1.0 { ring.oval.centre } else { before };
+    let beyond = tail.end().along(from.direction(tail.end()), ring.plan.size.width + ring.plan.size.height);
+    [&tail.points[..], &[beyond]].concat()
 }
 
 /// Returns the line inside the ring between the gaps after two servers. It is as straight as the servers allow.

@@ -2,7 +2,8 @@
 //!
 //! The layout depends on the size of the picture and on the numbers of servers and clients, but never on the moment.
 //! The words of a server are inside its disc, so the discs can take all the room. S1 is on top, and the others follow
-//! clockwise. Links stay inside the ring, and clients outside.
+//! clockwise. Links stay inside the ring, and clients outside. Only a partition can move a client, in
+//! [`sides`](super::sides).
 
 use std::cell::OnceCell;
 use std::f64::consts::{FRAC_PI_2, PI};
@@ -34,8 +35,8 @@ const LARGEST_OF_MANY: f64 = 26.0;
 
 /// The height of a line and the sizes of a client's box, relative to the size of the type.
 pub(crate) const LINE_HEIGHT: f64 = 1.3;
-const CLIENT: Size = Size { width: 8.0, height: 3.1 };
-const SMALL_CLIENT: Size = Size { width: 4.2, height: 2.2 };
+pub(super) const CLIENT: Size = Size { width: 8.0, height: 3.1 };
+pub(super) const SMALL_CLIENT: Size = Size { width: 4.2, height: 2.2 };
 
 /// The costs of a layout: for each pixel that the radius loses, for a first client without words, and for a client that
 /// covers something or has no free way into the ring.
@@ -71,6 +72,8 @@ pub(crate) struct Ring {
     pub(crate) clients: Vec<Seat>,
     /// Whether there are more than [`FEW`] servers.
     pub(crate) many: bool,
+    /// The lines of a partition, which no client's wire may cross.
+    pub(super) borders: Vec<Vec<Point>>,
     /// The routes between servers and from clients. Each is found when it is first needed.
     pub(super) routes: Vec<OnceCell<Route>>,
     /// The sum of all flaws. The layout with the lowest cost wins.
@@ -110,7 +113,8 @@ impl Oval {
 
 impl PartialEq for Ring {
     fn eq(&self, other: &Self) -> bool {
-        self.plan == other.plan
+        std::ptr::eq(self, other)
+            || self.plan == other.plan && self.clients == other.clients && self.borders == other.borders
     }
 }
 
@@ -140,6 +144,7 @@ impl Ring {
             servers: oval.places(plan.servers),
             clients: Vec::new(),
             many: plan.servers > FEW,
+            borders: Vec::new(),
             routes: vec![OnceCell::new(); (plan.servers + plan.clients) * plan.servers],
             cost: 0.0,
         };
@@ -183,8 +188,13 @@ impl Ring {
         })
     }
 
+    /// Returns half the size of a box in pixels. `size` is relative to the size of the type.
+    pub(super) fn half_of(&self, size: Size) -> Point {
+        Point::new(self.plan.font() * size.width / 2.0, self.plan.font() * size.height / 2.0)
+    }
+
     /// Returns how far `area` overlaps the taken `room` or the inside of the ring, in pixels.
-    fn overlap_of(&self, area: &Area, room: &Obstacles) -> f64 {
+    pub(super) fn overlap_of(&self, area: &Area, room: &Obstacles) -> f64 {
         let outline = [&self.servers[..], &self.servers[..self.servers.len().min(1)]].concat();
         let is_crossed = !Obstacles(vec![*area]).is_free(&outline);
         (-room.gap(area)).max(0.0) + if is_crossed { area.half.y } else { 0.0 }
@@ -194,8 +204,7 @@ impl Ring {
     fn add_client(&mut self) {
         let (at, room) = (self.clients.len(), self.room());
         let seats = |size: Size, is_small: bool| {
-            let half = Point::new(self.plan.font() * size.width / 2.0, self.plan.font() * size.height / 2.0);
-            Vec::from_iter(self.corners(half).map(|frame| Seat { frame, is_small }))
+            Vec::from_iter(self.corners(self.half_of(size)).map(|frame| Seat { frame, is_small }))
         };
         let mut choices = seats(CLIENT, false);
         choices.truncate(if at == 0 { 1 } else { 4 });

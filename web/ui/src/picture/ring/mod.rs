@@ -30,12 +30,13 @@ pub(crate) mod partition;
 pub(crate) mod region;
 pub(crate) mod route;
 pub(crate) mod server;
+mod sides;
 #[cfg(test)]
 pub(crate) mod snapshot;
 pub(crate) mod speech;
 mod strength;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 pub(crate) mod wait;
 mod ways;
 pub(crate) mod wires;
@@ -172,6 +173,7 @@ pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
     let ring = use_memo(plan, |plan| Ring::new(*plan));
 
     let cuts = use_memo((view.cuts.clone(), plan), |(cuts, _)| Cuts::new(Reach::new(plan.servers, cuts), &ring));
+    let ring = use_memo((Rc::clone(&cuts), cuts.asked(view, &ring)), |(cuts, asked)| ring.divided(&cuts.divide, asked));
     let odds = use_memo((view.links.clone(), setup.link, plan.servers), |(links, usual, servers)| {
         Odds::new(links, usual, *servers)
     });
@@ -273,6 +275,11 @@ impl Cuts {
     fn new(reach: Reach, ring: &Ring) -> Self {
         let groups = reach.groups();
         Self { cut_off: cut_off(&reach, ring.servers.len()), divide: Divide::new(ring, &groups), groups, reach }
+    }
+
+    /// Returns the place of the server that each client has asked last. Without a partition, that doesn't matter.
+    fn asked(&self, view: &View, ring: &Ring) -> Vec<Option<usize>> {
+        if self.groups.len() > 1 { client::asked(ring, view) } else { Vec::new() }
     }
 }
 

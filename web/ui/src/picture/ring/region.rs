@@ -204,7 +204,7 @@ fn room_for(lines: &[String], group: &Group, taken: &Obstacles, props: &Props) -
         let is_hit = |routes: &[&Route]| routes.iter().any(|route| !Obstacles(vec![area]).is_free(&route.points));
         let nearest = best(0..ring.servers.len(), |at| ring.servers[*at].distance(area.centre));
         let is_elsewhere = nearest.is_some_and(|at| !group.contains(&at))
-            || cuts.divide.lines.iter().any(|line| is_between(&line.points, server, area.centre));
+            || cuts.divide.borders.iter().any(|border| is_between(border, server, area.centre));
         if is_elsewhere || is_hit(&crossing) {
             return CROSSED;
         }

@@ -2,14 +2,19 @@
 //!
 //! These checks walk along each line in small steps, and don't use the calculations of the layout.
 
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
 use raftarium_sim::core::{LogIndex, NodeId};
 
+use crate::facts::reach::Reach;
 use crate::facts::selection::{Entry, Selection};
 use crate::picture::ring::divide::Divide;
 use crate::picture::ring::layout::{Plan, Ring};
 use crate::picture::ring::obstacles::Area;
+use crate::picture::ring::partition::is_between;
 use crate::picture::ring::route::Route;
-use crate::picture::ring::{Setting, hand, links_of};
+use crate::picture::ring::{Cuts, Scene, Setting, hand, links_of};
 use crate::widgets::geometry::{Point, Size};
 
 /// The stages of windows with 390×664, 390×844, 844×390, 1024×690, 1280×720 and 1920×1080 pixels.
@@ -189,6 +194,101 @@ fn no_partition_crosses_a_client_or_a_server() {
             Some(format!("the line around {:?} crosses {object}", groups[0]))
         })
     });
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Wires {
+    /// Only the side of a single server on the two smallest stages may be too small for a box.
+    Required,
+    /// Any side may be too small for a box.
+    MayLack,
+}
+
+/// Returns the first flaw of the clients that have asked a server. It looks at the lines as they are drawn.
+fn misplaced_client(ring: &Ring, divide: &Divide, asked: &[Option<usize>], wires: Wires) -> Option<String> {
+    let drawn = Vec::from_iter(boxes(ring).into_iter().zip(asked).filter_map(|(area, asked)| asked.map(|_| area)));
+    for (client, server) in asked.iter().enumerate() {
+        let Some(server) = *server else { continue };
+        let (frame, wire) = (ring.clients[client].frame, ring.way(client, server));
+
+        let pieces = || divide.lines.iter().flat_map(|line| line.points.windows(2));
+        let crosses = wire.points.windows(2).any(|own| pieces().any(|piece| is_between(piece, own[0], own[1])));
+        let flaw = if !ring.has_wire(client, server) {
+            let is_alone = (0..ring.servers.len()).all(|other| other == server || divide.separates(server, other));
+            let is_tiny = ring.plan.size.width.min(ring.plan.size.height) < 300.0;
+            if wires == Wires::MayLack || is_alone && is_tiny {
+                continue;
+            }
+            "has no wire"
+        } else if crosses {
+            "has a wire that crosses the line"
+        } else if divide.lines.iter().any(|line| crossed(ring, &[frame], line, &[]).is_some()) {
+            "stands on the line"
+        } else if ring.servers.iter().any(|place| distance(&frame, *place) < ring.radius) {
+            "covers a server"
+        } else if drawn.iter().filter(|other| overlap(other, &frame)).count() > 1 {
+            "covers another client"
+        } else {
+            continue;
+        };
+        return Some(format!("C{} of S{} {flaw}", client + 1, server + 1));
+    }
+    None
+}
+
+/// Returns the flaws of the clients of a scene, on all stages.
+pub(crate) fn misplaced_clients(scene: &Scene) -> Vec<String> {
+    thread_local! {
+        /// Most frames have the same layout as an earlier one.
+        static CHECKED: RefCell<BTreeSet<String>> = const { RefCell::new(BTreeSet::new()) };
+    }
+    let (reach, plan) = (Reach::of(&scene.view), scene.plan(STAGES[0]));
+    let groups = reach.groups();
+    let servers = Vec::from_iter(scene.view.requests.iter().map(|request| (request.client, request.server)));
+    if groups.len() < 2 || !CHECKED.with_borrow_mut(|seen| seen.insert(format!("{plan:?} {groups:?} {servers:?}"))) {
+        return Vec::new();
+    }
+
+    let flaw_on = |size: Size| {
+        let usual = Ring::new(Plan { size, ..plan });
+        let cuts = Cuts::new(Reach::of(&scene.view), &usual);
+        let asked = cuts.asked(&scene.view, &usual);
+        let flaw = misplaced_client(&usual.divided(&cuts.divide, &asked), &cuts.divide, &asked, Wires::Required)?;
+        Some(format!("at {}×{}, {flaw}", size.width, size.height))
+    };
+    STAGES.into_iter().filter_map(flaw_on).collect()
+}
+
+#[test]
+fn no_wire_of_a_client_crosses_a_partition() {
+    check(rings(), |ring| {
+        let count = ring.servers.len();
+        let mut cases = partitions(count).into_iter().enumerate().flat_map(|(number, groups)| {
+            // The first client asks each of few servers, and the second one varies with the partition.
+            let firsts = (number % count..count + number % count).step_by(if ring.many { 26 } else { 1 });
+            firsts.map(move |first| (groups.clone(), [Some(first % count), Some((2 * first + number) % count), None]))
+        });
+        cases.find_map(|(groups, asked)| {
+            let wires = if count <= 5 && groups.len() == 2 { Wires::Required } else { Wires::MayLack };
+            let divide = Divide::new(ring, &groups);
+            let flaw = misplaced_client(&ring.divided(&divide, &asked), &divide, &asked, wires)?;
+            Some(format!("with the line around {:?} and requests to {asked:?}, {flaw}", groups[0]))
+        })
+    });
+}
+
+#[test]
+fn a_client_moves_only_if_its_server_is_on_another_side() {
+    let ring = Ring::sample(STAGES[4], 5);
+    let divide = Divide::new(&ring, &[vec![2, 3], vec![0, 1, 4]]);
+    let seats = |server: usize| ring.divided(&divide, &[Some(server), Some(1), None]).clients;
+
+    for server in [0, 1, 4] {
+        assert_eq!(seats(server), ring.clients, "S{}", server + 1);
+    }
+    assert_ne!(seats(2)[0], ring.clients[0]);
+    assert_eq!(seats(2), seats(3));
+    assert_eq!(seats(2)[1], ring.clients[1]);
 }
 
 #[test]

@@ -10,9 +10,10 @@ use crate::widgets::geometry::{Point, between_rims};
 
 /// The distance that lines keep when they run along a ring of many servers, in pixels.
 const ALONG: f64 = 7.0;
-/// The detours that a client takes to avoid a right angle and an obstacle, in pixels.
+/// The detours that a client takes to avoid a right angle, an obstacle and the line of a partition, in pixels.
 const KINK: f64 = 300.0;
 const BLOCKED: f64 = 1e6;
+const CROSSING: f64 = 1e7;
 
 impl Ring {
     /// Returns the link between two servers, from the earlier to the later one.
@@ -127,7 +128,8 @@ impl Ring {
 
         let cost = |route: &Route| {
             let blocked = if room.is_free(&route.points) { 0.0 } else { BLOCKED };
-            route.length + KINK * route.kinks() + blocked
+            let crossing = if self.crosses_border(&route.points) { CROSSING } else { 0.0 };
+            route.length + KINK * route.kinks() + blocked + crossing
         };
         best(routes.into_iter(), cost).expect("there is the straight route")
     }
