@@ -4,8 +4,10 @@
 
 use std::rc::Rc;
 
+use base64ct::{Base64UrlUnpadded, Encoding};
 use js_sys::{Array, Object, Reflect};
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, BlobPropertyBag, DedicatedWorkerGlobalScope, HtmlLinkElement, MessageEvent, Url, Worker};
 
@@ -70,6 +72,19 @@ impl Calculation {
         // Any text can be sent.
         let _ = self.worker.post_message(&message.into());
     }
+}
+
+/// Returns a value as the text of a task or a message.
+///
+/// Both ends run the same program, so the format needs no names of fields. The code that reads JSON would be several
+/// times as large for each type, and every visitor downloads it.
+pub(crate) fn encode(value: &impl Serialize) -> String {
+    Base64UrlUnpadded::encode_string(&postcard::to_allocvec(value).expect("plain data"))
+}
+
+/// Reads a text of [`encode`]. `None` for the empty message that reports a failure.
+pub(crate) fn decode<T: DeserializeOwned>(text: &str) -> Option<T> {
+    postcard::from_bytes(&Base64UrlUnpadded::decode_vec(text).ok()?).ok()
 }
 
 /// Returns the task of this worker. `None` in a page.

@@ -79,7 +79,7 @@ pub(crate) fn serve(query: &str) {
     // The first report tells the page that the worker has started.
     tell(&Report::Progress { sentence: String::new(), spent: 0.0 });
 
-    let query = serde_json::from_str::<Query>(query).ok();
+    let query = worker::decode::<Query>(query);
     let Some(mut search) = query.as_ref().and_then(TimedSearch::start) else { return tell(&Report::Failed) };
     loop {
         let report = search.advance(WORKER_SLICE_MS);
@@ -91,7 +91,7 @@ pub(crate) fn serve(query: &str) {
 }
 
 fn tell(report: &Report) {
-    worker::tell(&serde_json::to_string(report).expect("plain data"));
+    worker::tell(&worker::encode(report));
 }
 
 #[derive(Properties, PartialEq)]
@@ -158,17 +158,17 @@ fn use_search(query: &Query, onreport: Callback<Report>) {
 
 /// Starts a worker. Calls `onrefusal` if the browser doesn't let it start.
 fn in_worker(query: &Query, onreport: Callback<Report>, onrefusal: &Callback<()>) -> Option<Calculation> {
-    let task = format!("{TASK}{}", serde_json::to_string(query).expect("plain data"));
+    let task = format!("{TASK}{}", worker::encode(query));
     let has_started = Cell::new(false);
     let refuse = onrefusal.clone();
 
-    let worker = Calculation::start(&task, move |message| match serde_json::from_str(&message) {
-        Ok(report) => {
+    let worker = Calculation::start(&task, move |message| match worker::decode(&message) {
+        Some(report) => {
             has_started.set(true);
             onreport.emit(report);
         }
-        Err(_) if has_started.get() => onreport.emit(Report::Failed),
-        Err(_) => refuse.emit(()),
+        None if has_started.get() => onreport.emit(Report::Failed),
+        None => refuse.emit(()),
     });
     worker.inspect_err(|_| onrefusal.emit(())).ok()
 }

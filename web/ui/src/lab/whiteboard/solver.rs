@@ -54,8 +54,8 @@ impl Query {
 /// Answers the queries of the page. Runs in the worker.
 pub(crate) fn serve() {
     worker::listen(|message| {
-        let solution = serde_json::from_str::<Query>(message).ok().and_then(|query| query.solve());
-        worker::tell(&serde_json::to_string(&solution).expect("plain data"));
+        let solution = worker::decode::<Query>(message).and_then(|query| query.solve());
+        worker::tell(&worker::encode(&solution));
     });
     worker::tell(READY);
 }
@@ -110,7 +110,7 @@ fn proceed(shared: &Rc<RefCell<Solver>>) {
     let is_free = matches!(solver.phase, Phase::Idle | Phase::Alone);
     let Some(query) = solver.waiting.take_if(|_| is_free) else { return };
     if let (Phase::Idle, Some(worker)) = (&solver.phase, &solver.worker) {
-        worker.send(&serde_json::to_string(&query).expect("plain data"));
+        worker.send(&worker::encode(&query));
         solver.phase = Phase::Solving(query);
     } else {
         let onreply = solver.onreply.clone();
@@ -133,7 +133,30 @@ fn hear(shared: &Weak<RefCell<Solver>>, message: &str) {
 
     proceed(&shared);
     if let Phase::Solving(query) = ended {
-        let solution = serde_json::from_str::<Option<Solution>>(message).ok().flatten();
+        let solution = worker::decode::<Option<Solution>>(message).flatten();
         onreply.emit(Reply { query, solution: solution.map(Rc::new) });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_solution_arrives_as_it_was_sent() {
+        for example in raftarium_sim::whiteboard::EXAMPLES {
+            let steps =
+                Query { text: example.text.into(), step: 0 }.solve().map_or(0, |start| start.answer.steps.len());
+            for step in [0, steps / 2, steps] {
+                let solution = Query { text: example.text.into(), step }.solve();
+                assert!(solution.is_some(), "{}", example.text);
+                assert_eq!(worker::decode(&worker::encode(&solution)), Some(solution));
+            }
+        }
+    }
+
+    #[test]
+    fn the_report_of_a_failure_is_no_solution() {
+        assert_eq!(worker::decode::<Option<Solution>>(""), None);
     }
 }

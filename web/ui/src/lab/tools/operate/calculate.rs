@@ -7,7 +7,7 @@ use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
 use crate::browser::files;
-use crate::browser::worker::Calculation;
+use crate::browser::worker::{self, Calculation};
 use crate::common::share::tell;
 use crate::lab::time_link::time_link;
 use crate::lab::tools::operate::task::{Answer, Drawn, Kind, Message, Task};
@@ -40,13 +40,13 @@ pub(crate) fn Calculate(props: &Props) -> Html {
         let (dispatch, stage, running, kind) = (dispatch.clone(), stage.setter(), Rc::clone(&running), props.kind);
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(PlaybackAction::Pause.into());
-            let text = serde_json::to_string(&Task::new(kind, &latest())).expect("plain data");
+            let text = worker::encode(&Task::new(kind, &latest()));
             let hear = stage.clone();
             let calculation = Calculation::start(&text, move |message| {
-                hear.set(match serde_json::from_str(&message) {
-                    Ok(Message::Progress(done, all)) => Stage::Running(done, all),
-                    Ok(Message::Done(answer)) => Stage::Done(Rc::new(answer)),
-                    Err(_) => Stage::Failed,
+                hear.set(match worker::decode(&message) {
+                    Some(Message::Progress(done, all)) => Stage::Running(done, all),
+                    Some(Message::Done(answer)) => Stage::Done(Rc::new(answer)),
+                    None => Stage::Failed,
                 });
             });
             stage.set(if calculation.is_ok() { Stage::Running(0, 0) } else { Stage::Failed });

@@ -158,8 +158,8 @@ mod tests {
 
     /// Sends the plan through JSON, as the page does.
     fn rehearsed(state: &State) -> Answer {
-        let text = serde_json::to_string(&ShownPlan::of(&state.run)).expect("plain data");
-        serde_json::from_str::<ShownPlan>(&text).expect("just written").rehearse(4, |_, _| ())
+        let text = crate::browser::worker::encode(&ShownPlan::of(&state.run));
+        crate::browser::worker::decode::<ShownPlan>(&text).expect("just written").rehearse(4, |_, _| ())
     }
 
     #[test]

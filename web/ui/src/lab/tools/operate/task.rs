@@ -139,8 +139,8 @@ impl Task {
 
 /// Does the task of this worker, and sends the result to the page.
 pub(crate) fn run(task: &str) {
-    let send = |message: &Message| worker::tell(&serde_json::to_string(message).expect("plain data"));
-    let task: Task = serde_json::from_str(task).expect("the page wrote it");
+    let send = |message: &Message| worker::tell(&worker::encode(message));
+    let task: Task = worker::decode(task).expect("the page wrote it");
     let answer = task.work(|done, all| send(&Message::Progress(done, all)));
     send(&Message::Done(answer));
 }
@@ -225,10 +225,10 @@ mod tests {
     use crate::fixture::{after, at, start};
     use crate::state::RunAction;
 
-    /// Sends the task through JSON, as the page does.
+    /// Sends the task as a text, as the page does.
     fn answer(task: &Task) -> Answer {
-        let text = serde_json::to_string(task).expect("plain data");
-        let task: Task = serde_json::from_str(&text).expect("just written");
+        let text = worker::encode(task);
+        let task: Task = worker::decode(&text).expect("just written");
         task.work(|done, all| assert!(all == 0 || done <= all, "{done} of {all}"))
     }
 
