@@ -48,9 +48,10 @@ impl Advisor<'_> {
         for partner in partners.iter_mut().filter(|partner| partner.is_none()) {
             *partner = rest.next();
         }
-        let mut pairs: Vec<_> = partners.into_iter().zip(retires).collect();
         // A server without a successor leaves late.
-        pairs.sort_by_key(|(join, _)| join.is_none());
+        let (mut pairs, late): (Vec<_>, Vec<_>) =
+            partners.into_iter().zip(retires).partition(|(join, _)| join.is_some());
+        pairs.extend(late);
         let turns = pairs.into_iter().flat_map(|(join, &retire)| [join.map(Turn::Join), Some(Turn::Retire(retire))]);
         turns.flatten().chain(rest.map(Turn::Join)).collect()
     }

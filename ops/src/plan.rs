@@ -204,7 +204,7 @@ impl Advisor<'_> {
             let (reachable, needed) = (revived.count(voters) - 1, majority(voters.len()));
             return Err(PlanError::WouldStop { reachable, needed });
         }
-        alive.sort_by_key(|&id| Some(id) == status.leader);
+        put_last(&mut alive, status.leader);
         let mut steps: Vec<Step> = dead.iter().flat_map(|&id| [Step::Restart(id), Step::CatchUp(id)]).collect();
         // A server that still lacks entries counts as down.
         let behind = |id: &NodeId| status.server(*id).is_some_and(|server| server.reachable && !server.up_to_date);
@@ -238,7 +238,7 @@ impl Advisor<'_> {
         let mut retires = stay(now.voters());
         retires.retain(|&id| !wanted.is_voter(id));
         // The leader leaves last. It then has to hand over only once.
-        retires.sort_by_key(|&id| Some(id) == status.leader);
+        put_last(&mut retires, status.leader);
         let limit = |max| PlanError::TooManyLearners { max };
         let turns = self.order(&start, self.pairs(joins, &retires));
         let turns = turns.ok_or_else(|| limit(self.learners_max.unwrap_or(0)))?;
@@ -274,6 +274,13 @@ impl Advisor<'_> {
             }
         }
         Ok(steps)
+    }
+}
+
+/// Moves the leader to the end, if it is among these servers. The others keep their order.
+fn put_last(servers: &mut [NodeId], leader: Option<NodeId>) {
+    if let Some(position) = servers.iter().position(|&id| Some(id) == leader) {
+        servers[position..].rotate_left(1);
     }
 }
 

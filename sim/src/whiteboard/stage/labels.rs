@@ -3,10 +3,10 @@
 //! In Raft, an index and a term identify an entry. Under a changed rule, a term can have two leaders, which create
 //! different entries with the same index and term. Such twins are told apart by their content.
 
-use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raftarium_core::sorted::Sorted;
 use raftarium_core::{Entry, EntryId, LogIndex, Term};
 
 use crate::whiteboard::board::Board;
@@ -14,13 +14,13 @@ use crate::world::server::Server;
 
 #[derive(Clone)]
 pub(super) struct Labels {
-    first: BTreeMap<(LogIndex, Term), String>,
+    first: Sorted<(LogIndex, Term), String>,
     twins: Vec<(Entry, String)>,
 }
 
 impl Labels {
     pub(super) fn of(board: &Board) -> Self {
-        let mut first = BTreeMap::new();
+        let mut first = Sorted::new();
         for (id, _) in board.servers.iter().flat_map(|server| server.entries()) {
             first.entry((id.index, id.term)).or_insert_with(|| board.command(id).into());
         }

@@ -266,5 +266,5 @@ pub(super) fn impossible_start(error: &SetupError, names: Naming<'_>) -> String 
 /// Turns an error of the simulator into a sentence.
 fn sentence(error: &str) -> String {
     let mut letters = error.chars();
-    letters.next().map(|first| format!("{}{}.", first.to_uppercase(), letters.as_str())).unwrap_or_default()
+    letters.next().map(|first| format!("{}{}.", first.to_ascii_uppercase(), letters.as_str())).unwrap_or_default()
 }

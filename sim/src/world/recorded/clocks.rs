@@ -3,8 +3,9 @@
 //! Each recording contains the wall clock of its server. Wall clocks can differ by seconds, but no message arrives before
 //! it was sent. The messages in both directions therefore limit the difference between two clocks.
 
-use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
+
+use raftarium_core::sorted::Sorted;
 
 use super::survey::{Survey, first_copies};
 use super::tape::{Part, Tape};
@@ -27,7 +28,7 @@ pub(super) fn align(tapes: &mut [Tape], surveys: &[Survey]) {
 fn align_groups(tapes: &mut [Tape], surveys: &[Survey], number: impl Fn(usize, &Part) -> u64) {
     let in_world = |part: &Part, at: raftarium_core::Instant| at.as_micros().cast_signed().saturating_add(part.ahead);
     // For each pair of groups, the most by which a message was sent later than it arrived.
-    let mut late: BTreeMap<(Group, Group), i64> = BTreeMap::new();
+    let mut late: Sorted<(Group, Group), i64> = Sorted::new();
     for (from, to, sent, received) in first_copies(surveys) {
         let (one, other) = (&tapes[from].parts[sent.part], &tapes[to].parts[received.part]);
         let by = in_world(one, sent.at).saturating_sub(in_world(other, received.at));
@@ -35,7 +36,7 @@ fn align_groups(tapes: &mut [Tape], surveys: &[Survey], number: impl Fn(usize, &
         let most = late.entry(groups).or_insert(i64::MIN);
         *most = by.max(*most);
     }
-    let mut shifts: BTreeMap<Group, i64> = late.keys().flat_map(|&(from, to)| [(from, 0), (to, 0)]).collect();
+    let mut shifts: Sorted<Group, i64> = late.keys().flat_map(|&(from, to)| [(from, 0), (to, 0)]).collect();
     let groups: Vec<Group> = shifts.keys().copied().collect();
     // The first clock stays as it is.
     for _ in 0..ROUNDS {

@@ -1,7 +1,6 @@
 //! Describes a period in words, for screen readers.
 
-use std::collections::BTreeSet;
-
+use raftarium_sim::core::sorted::SortedSet;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::{count, list, seconds};
 
@@ -32,7 +31,7 @@ pub(crate) fn summary(scene: &Scene, from: Instant, to: Instant) -> String {
         text += &format!(", {lost} of them lost");
     }
     text += &format!("; {}.", count(scene.writes.len() as u64, "disk write", "disk writes"));
-    let mut crashed = BTreeSet::new();
+    let mut crashed = SortedSet::new();
     for moment in &scene.moments {
         match moment.kind {
             MomentKind::Election(term) => {

@@ -1,9 +1,8 @@
 //! The results of a class as a table, with a row for each student and a column for each question.
 
-use std::collections::BTreeSet;
-
 use super::reworded::is_same_question;
 use super::{Given, Sent};
+use raftarium_sim::core::sorted::SortedSet;
 
 /// Spreadsheets take a cell with one of these first characters for a formula.
 const FORMULA: [char; 4] = ['=', '+', '-', '@'];
@@ -86,7 +85,7 @@ impl<'a> Table<'a> {
             let answers = Vec::from_iter(self.rows.iter().filter_map(|sent| column.of(sent)));
             let wrong = Vec::from_iter(answers.iter().filter(|given| !given.is_right).map(|given| &*given.answer));
             let times = |answer: &&str| wrong.iter().filter(|other| *other == answer).count();
-            let known = BTreeSet::from_iter(wrong.iter().copied().filter(|answer| !answer.is_empty()));
+            let known = SortedSet::from_iter(wrong.iter().copied().filter(|answer| !answer.is_empty()));
             let most = known.iter().map(times).max();
             let favourites = Vec::from_iter(known.into_iter().filter(|answer| Some(times(answer)) == most));
 

@@ -1,7 +1,6 @@
 //! The contents of all state machines, side by side.
 
-use std::collections::BTreeSet;
-
+use raftarium_sim::core::sorted::SortedSet;
 use raftarium_sim::core::{LogIndex, NodeId};
 use raftarium_sim::{PairView, ServerView, View};
 
@@ -37,7 +36,7 @@ pub(crate) struct MachineState {
 impl Machines {
     pub(crate) fn of(view: &View) -> Self {
         let up = || view.servers.iter().filter(|server| server.role.is_some());
-        let keys: BTreeSet<&str> = up().flat_map(|server| server.state.iter().map(|pair| pair.key.as_str())).collect();
+        let keys: SortedSet<&str> = up().flat_map(|server| server.state.iter().map(|pair| pair.key.as_str())).collect();
         let latest = up().max_by_key(|server| server.applied);
         let row = |server: &ServerView| {
             let value = |of: &ServerView, key: &str| {
@@ -123,7 +122,7 @@ mod tests {
     fn the_hash_separates_keys_and_values() {
         let pair = |key: &str, value: &str| PairView { key: key.into(), value: value.into() };
         let all = [vec![], vec![pair("a", "bc")], vec![pair("ab", "c")], vec![pair("a", "b"), pair("c", "")]];
-        let hashes: BTreeSet<u32> = all.iter().map(|pairs| hash(pairs)).collect();
+        let hashes: SortedSet<u32> = all.iter().map(|pairs| hash(pairs)).collect();
         assert_eq!(hashes.len(), all.len());
     }
 }

@@ -2,8 +2,7 @@
 //!
 //! A lecture only names the lessons that come with the page, so their files have to be fetched first.
 
-use std::collections::BTreeSet;
-
+use raftarium_sim::core::sorted::SortedSet;
 use raftarium_sim::gallery::{Beat, Lesson, Path, Question, Scene};
 use yew::Callback;
 
@@ -58,7 +57,7 @@ pub(super) fn scored(scenes: &[Scene]) -> Vec<Scored<'_>> {
 
 /// Counts the scored questions. A result has one answer for each text, so a repeated question counts once.
 pub(super) fn count(scenes: &[Scene]) -> usize {
-    BTreeSet::from_iter(scored(scenes).iter().map(|scored| scored.question.text.as_str())).len()
+    SortedSet::from_iter(scored(scenes).iter().map(|scored| scored.question.text.as_str())).len()
 }
 
 #[cfg(test)]

@@ -82,8 +82,10 @@ impl Writer {
 
     fn new(test: &Checked) -> Self {
         let ids = Vec::from_iter(test.ids.iter().copied().map(NodeId));
-        let commands =
-            test.commands.iter().map(|(id, text)| ((LogIndex(id.index), Term(id.term)), short(text))).collect();
+        let mut commands = BTreeMap::new();
+        for (id, text) in &test.commands {
+            commands.insert((LogIndex(id.index), Term(id.term)), short(text));
+        }
         let script = Script { servers: vec![Vec::new(); ids.len()], commands, ..Script::default() };
         let (times, sources, appended, flying, inputs) = Default::default();
         let numbering = ids.iter().min().copied().map(Numbering).unwrap_or_default();

@@ -325,7 +325,7 @@ fn stories(shelf: Shelf, cards: &Cards, glossary: &Glossary, words: &[String]) -
     let hit = |card: &Card| {
         let group = cards.groups.get(card.group).map_or("", String::as_str);
         // Long texts contain many words by chance, so they count less.
-        let long = || score("", &format!("{} {group} {}", card.look, card.source).to_lowercase(), words);
+        let long = || score("", &format!("{} {group} {}", card.look, card.source).to_ascii_lowercase(), words);
         let also = keywords::of_card(card, glossary);
         let score = score(&card.title, &also, words).or_else(|| Some(long()? + 6))?;
         Some((after_actions(score, words), Hit::of_row(Kind::Lessons, Row::of_card(shelf, card))))
