@@ -17,8 +17,8 @@ test("the map shows the path, the minutes and the place, and leads back to that 
 
   await person.goTo("Learn");
   await here(page).getByText("Copying the log").waitFor();
-  const stations = await page.getByRole("region", { name: "The path" }).getByRole("button").allTextContents();
-  assert.equal(stations.filter((text) => /^(Attack|Lesson) \d+: .* \d+ min$/.test(text)).length, 20);
+  const stations = await page.getByRole("list", { name: "The path" }).getByRole("button").allTextContents();
+  assert.equal(stations.filter((text) => /^(Attack|Lesson|Task) \d+: .* \d+ min$/.test(text)).length, 30);
 
   await person.button("Continue with lesson 3").click();
   await position.waitFor();
@@ -27,13 +27,14 @@ test("the map shows the path, the minutes and the place, and leads back to that 
   await page.goBack();
   await here(page).waitFor();
   await page.reload();
-  await here(page).getByText("Copying the log").click();
+  await here(page).click();
   await position.waitFor();
 });
 
 test("the tour comes first, and the map remembers its chapter", async (t) => {
   const { page, person } = await meet(visit, t, "#learn");
-  assert.match(await page.locator(".station").first().textContent(), /^Raft in ten minutes Start here/);
+  assert.match(await page.locator(".station").first().textContent(), /^The tour: Raft in ten minutes/);
+  assert.deepEqual(await page.locator("main .primary").allTextContents(), ["Take the tour"]);
 
   await person.button("Take the tour").click();
   await person.button("Log replication").click();

@@ -20,15 +20,17 @@ test("a lesson leads to a task on a running cluster, and from there to the next 
   await task.getByText("Crash the leader.").waitFor();
   const namesOf = (/** @type {Element[]} */ buttons) => buttons.map((button) => button.ariaLabel ?? button.textContent);
   const names = await task.getByRole("button").evaluateAll(namesOf);
-  assert.deepEqual(names, ["Hint", "Heal", "Back", "Pause", "Next: attack 3"]);
+  assert.deepEqual(names, ["Heal", "Hint", "Back", "Pause", "Start again", "Skip the task"]);
   assert.equal((await person.slider.count()) + (await person.button("Crash the leader").count()), 0, "the lab stays hidden");
   await person.server("S1").click();
+  await task.getByText("The leader S1 crashes.").waitFor();
+  await task.getByRole("img", { name: /^largest group: 4 of 5/ }).waitFor();
   await task.getByText("✓ Done.").waitFor();
   await page.reload();
   await task.getByText("✓ Done.").waitFor();
   assert.equal((await person.see("S1")).role, "crashed");
   await task.getByRole("button", { name: "Next: attack 3" }).click();
-  await page.getByRole("heading", { name: "Is this the same log?" }).waitFor();
+  await page.waitForURL(/#attack=03/);
 });
 
 /** The address of each place, and a text that it shows. */
@@ -49,7 +51,7 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
     const isLesson = /^#(lesson|scenario)/.test(suffix);
     if (isLesson) await person.standstill();
     await person.goTo("Learn");
-    await page.getByRole("region", { name: "The path" }).waitFor();
+    await page.getByRole("list", { name: "The path" }).waitFor();
     await page.keyboard.press("Escape");
     await text.waitFor();
     await person.goTo("Your cluster");

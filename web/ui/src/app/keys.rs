@@ -11,13 +11,13 @@ use crate::lab::actions::press;
 use crate::lab::actions::verbs::by_key;
 use crate::lab::actions::verbs::scene::{action_of, with_scene};
 use crate::learn::attack::keys::in_attack;
-use crate::learn::lesson::keys::{click_by_digit, in_lesson, in_task};
+use crate::learn::lesson::keys::{in_lesson, in_task};
 use crate::learn::{lecture, practice};
 use crate::picture::steps::StepKey;
 use crate::state::learn::lecture::Edit;
 use crate::state::{
-    Action, BoardAction, Menu, Page, Panel, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, State,
-    Subject,
+    Action, Activity, BoardAction, Menu, Page, Panel, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection,
+    State, Subject,
 };
 use crate::widgets::key_focus::Focus;
 
@@ -61,24 +61,21 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
     if let Some(editor) = state.whiteboard() {
         return on_whiteboard(event, focus, editor.draft.step).map(Action::from);
     }
-    if state.place.attack().is_some() {
-        return in_attack(&event.key(), focus);
+    match state.place.activity() {
+        Activity::Exploring => in_lab(event, focus, state),
+        // Ctrl D and Ctrl 1, for example, belong to the browser.
+        _ if event.ctrl_key() || event.meta_key() => None,
+        Activity::Waiting => None,
+        Activity::Watching(taught) => {
+            in_lesson(&event.key(), focus, taught).map(|turn| PlaceAction::Learn(turn).into())
+        }
+        Activity::Playing(_) => in_task(&event.key(), focus, &state.run.view),
+        Activity::Attacking(_) => in_attack(&event.key(), focus),
     }
-    // Ctrl D and Ctrl 1, for example, belong to the browser.
-    if state.has_simple_picture() && (event.ctrl_key() || event.meta_key()) {
-        return None;
-    }
-    if let Some(task) = state.lesson_task() {
-        return in_task(&event.key(), focus, task, &state.run.view);
-    }
-    if state.place.challenge().is_some()
-        && let Some(click) = click_by_digit(&event.key(), &state.run.view)
-    {
-        return Some(click);
-    }
-    if state.place.is_learn() {
-        return in_lesson(&event.key(), focus).map(|turn| PlaceAction::Learn(turn).into());
-    }
+}
+
+/// Returns the action for a key in the lab.
+fn in_lab(event: &KeyboardEvent, focus: Focus, state: &State) -> Option<Action> {
     if event.ctrl_key() || event.meta_key() {
         return with_control(&event.key(), event.shift_key(), focus);
     }

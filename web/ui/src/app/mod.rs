@@ -4,6 +4,7 @@ pub(crate) mod address_bar;
 pub(crate) mod announcer;
 pub(crate) mod help;
 pub(crate) mod keys;
+mod lab_page;
 pub(crate) mod light;
 pub(crate) mod note;
 pub(crate) mod page_settings;
@@ -30,54 +31,41 @@ use yew::prelude::*;
 use crate::app::address_bar::use_address;
 use crate::app::announcer::Announcer;
 use crate::app::help::Help;
+use crate::app::lab_page::{LabPage, tickets};
 use crate::app::light::Light;
-use crate::app::note::note_bar;
 use crate::app::remember::{last_visit, use_remember};
 use crate::app::saving::Saving;
-use crate::app::shared_run::{SavedEvents, Warning};
-use crate::app::side::{CardPlace, lesson_card, side_panel};
+use crate::app::shared_run::SavedEvents;
+use crate::app::side::{CardPlace, lesson_card};
 use crate::app::start::first_state;
-use crate::app::top_bar::TopBar;
 use crate::app::uncover::use_uncover;
 use crate::browser::black_box;
 use crate::browser::frames::Frames;
-use crate::browser::shape::use_shape;
 use crate::browser::{document, on_event};
 use crate::common::library::dialog::Library;
 use crate::common::library::files::use_wanted;
 use crate::common::paste::use_paste;
-use crate::common::pictures::{RingAndLogs, use_ring_and_logs};
 use crate::common::questions::{AnswerBar, ShownAnswer};
 use crate::common::share::use_drop;
 use crate::facts::progress::Progress;
-use crate::lab::actions::first::{self, FirstButtons};
 use crate::lab::actions::press::Presses;
-use crate::lab::actions::{Palette, Repeats, VerbMenu};
-use crate::lab::comparison::{self, versus};
-use crate::lab::requests::Clients;
-use crate::lab::status::{Checked, Status};
-use crate::lab::story::foot::{self, Foot};
-use crate::lab::story::{self, Story};
-use crate::lab::time_bar::time_bar;
-use crate::lab::tools::tickets::Tickets;
-use crate::lab::views::views;
+use crate::lab::actions::{Palette, VerbMenu};
 use crate::lab::whiteboard::WhiteboardView;
 use crate::lab::whiteboard::copy::CopyAnswer;
 use crate::learn::attack::{self, attack_bar};
 use crate::learn::lecture;
 use crate::learn::lecture::editor::Teach;
-use crate::learn::lesson::Stage;
-use crate::learn::lesson::bar::{LessonBar, task_header};
+use crate::learn::lesson::Lesson;
+use crate::learn::lesson::bar::LessonBar;
 use crate::learn::lesson::result::ExamResult;
-use crate::learn::lesson::task::TaskBar;
 use crate::learn::tour;
+use crate::state::learn::lesson::Learning;
 use crate::state::learn::questions::Answered;
 use crate::state::{
-    Dialog, Dispatch, News, PanelAction, PlaybackAction, Pointed, Settings, State, Table, Viewpoint, VisitorAction,
+    Dialog, Dispatch, News, PanelAction, Place, PlaybackAction, Pointed, Settings, State, Viewpoint, VisitorAction,
     Wanted, latest, set_latest, use_dispatch,
 };
 
-use crate::yours::finding::finding;
 use crate::yours::recording::ReadingRecording;
 
 /// Owns the state.
@@ -110,78 +98,16 @@ pub(crate) struct PageProps {
 pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
     let dispatch = use_dispatch();
     let calm = use_memo(state.panel_version, |_| State::clone(state));
-    let told = use_memo(state.panel_version, |_| (!calm.has_simple_picture()).then(|| story::Props::of(&calm)));
-    let said = use_memo(state.panel_version, |_| told.is_some().then(|| foot::said(&calm)).flatten());
-    let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown()));
-    let shape = use_shape();
     use_uncover(&state.panels);
 
-    let RingAndLogs { ring, logs } = use_ring_and_logs(state, &calm);
-    let now = state.playback.now.as_micros().to_string();
-    let is_lab = !state.has_simple_picture();
-    let moment = if state.place.is_learn() || state.playback.playing { None } else { state.time_of_link() };
+    // The address has the moment only while a run in the lab is paused.
+    let learning = state.place.learning();
+    let moment = if learning.is_some() || state.playback.playing { None } else { state.time_of_link() };
     let viewpoint = use_memo((state.panel_version, moment), |_| state.viewpoint(moment));
 
     html! {
         <ContextProvider<ShownAnswer> context={Answered::shown_in(state).cloned()}>
-            if let Some(page) = state.place.page() {
-                { pages::page(state, page) }
-            } else if state.place.tour().is_some() {
-                { tour::page(state) }
-            } else if let Some(editor) = state.whiteboard() {
-                <WhiteboardView editor={Rc::clone(editor)} notice={state.notice.clone()} />
-            } else if let Some(attack) = state.place.attack() {
-                <key="attack">{ above_main(&dispatch, state) }{ attack::page(state, attack) }</>
-            } else if !is_lab {
-                // Without a key, Yew would keep the parts of the lab that draw nothing. They still point at the lab's
-                // `main` when the new header looks for its place.
-                <key="lesson">
-                    { above_main(&dispatch, state) }
-                    <Stage
-                        state={Rc::clone(state)}
-                        table={tickets(&calm)}
-                        beside={lesson_card(&calm, CardPlace::Beside)}
-                        below={lesson_card(&calm, CardPlace::Below)}
-                    />
-                </>
-            } else {
-                <key="lab">
-                    { above_main(&dispatch, state) }
-                    if let Some(told) = &*told {
-                        <main class={classes(state)} data-now={now}>
-                            <Story ..told.clone() />
-                            if state.run.other.is_some() {
-                                { versus(&dispatch, state) }
-                                { comparison::rings(state) }
-                                { views(&calm, told, comparison::logs(state)) }
-                            } else {
-                                { ring }
-                                if let Some(tickets) = tickets(&calm).filter(|_| shape.is_for_others()) {
-                                    { tickets }
-                                } else {
-                                    { views(&calm, told, logs) }
-                                }
-                            }
-                            <div class="doing">
-                                if state.run.is_simulated() {
-                                    <FirstButtons ..first::Props::clone(&first) />
-                                }
-                                <Foot notice={state.notice.clone()} said={Option::clone(&said)} />
-                                if state.run.other.is_none() && state.run.foreign.is_none() {
-                                    <Status rules={Checked::all(&calm.run.view)} run={calm.run.version} />
-                                }
-                            </div>
-                            if let Some(foreign) = &state.run.foreign {
-                                { finding(&dispatch, foreign) }
-                            } else if state.panels.requests_open && state.run.is_simulated() {
-                                { clients(&calm.shown()) }
-                            }
-                            { side_panel(state, &calm) }
-                        </main>
-                        { time_bar(state, &calm) }
-                    }
-                </>
-            }
+            { place(&dispatch, state, &calm) }
             { lecture::frame(state) }
             <Unseen
                 run_version={state.run.version}
@@ -194,7 +120,7 @@ pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
             />
             <Light
                 pointed={state.panels.pointed}
-                learning={state.place.learning().cloned()}
+                learning={learning.cloned()}
                 views={pointed_views(state)}
             />
             if let Some(request) = state.opening.reading.clone() {
@@ -210,70 +136,45 @@ pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
     }
 }
 
-/// Returns the header, and the notes between it and the cluster.
-fn above_main(dispatch: &Dispatch, state: &State) -> Html {
-    html! {
-        <>
-            <a class="skip" href="#cluster" onclick={skip()}>{ "Skip to the cluster" }</a>
-            { header(dispatch, state) }
-            if let Some(reopened) = state.run.reopened.as_ref().filter(|_| state.run.warns) {
-                <Warning reopened={Rc::clone(reopened)} />
-            }
-            if let (Some(task), true) = (state.place.task(), !state.has_simple_picture()) {
-                <TaskBar {task} />
-            }
-            { note_bar(dispatch, &state.place.note()) }
-            <Repeats schedule={Rc::clone(&state.run.schedule)} chaos={state.run.chaos} />
-        </>
+/// Returns the header and the main part of the open place. `calm` may be a few frames old.
+///
+/// Each place has its own key. Otherwise, Yew would keep the parts of the previous place that draw nothing. They would still
+/// point at its `main` when the new header looks for its position.
+fn place(dispatch: &Dispatch, state: &Rc<State>, calm: &Rc<State>) -> Html {
+    let skip_link = html! { <a class="skip" href="#cluster" onclick={skip()}>{ "Skip to the cluster" }</a> };
+
+    match &state.place {
+        Place::Cover(cover) => pages::page(state, &cover.page),
+        Place::Lab(lab) => match state.whiteboard() {
+            Some(editor) => html! { <WhiteboardView editor={Rc::clone(editor)} notice={state.notice.clone()} /> },
+            None => html! {
+                <key="lab">
+                    { skip_link }
+                    { lab_page::header(dispatch, state, lab) }
+                    <LabPage state={Rc::clone(state)} calm={Rc::clone(calm)} />
+                </>
+            },
+        },
+        Place::Learn(learning) => match &**learning {
+            Learning::Lesson(taught) if taught.tour().is_some() => tour::page(state),
+            Learning::Attack(attack) => html! {
+                <key="attack">{ skip_link }{ attack_bar(dispatch, attack) }{ attack::page(state, attack) }</>
+            },
+            Learning::Loading | Learning::Lesson(_) | Learning::Task { .. } => html! {
+                <key="lesson">
+                    { skip_link }
+                    <LessonBar learning={Rc::clone(learning)} />
+                    <AnswerBar />
+                    <Lesson
+                        state={Rc::clone(state)}
+                        table={tickets(calm)}
+                        beside={lesson_card(calm, CardPlace::Beside)}
+                        below={lesson_card(calm, CardPlace::Below)}
+                    />
+                </>
+            },
+        },
     }
-}
-
-/// Returns the tickets, if they take the place of the logs.
-fn tickets(state: &State) -> Option<Html> {
-    let is_shown = state.panels.table == Table::Tickets;
-    is_shown.then(|| html! { <Tickets view={Rc::clone(&state.run.view)} clients={state.run.setup.clients} /> })
-}
-
-/// Returns the bar above the cluster.
-fn header(dispatch: &Dispatch, state: &State) -> Html {
-    html! {
-        if let Some(attack) = state.place.attack() {
-            { attack_bar(dispatch, attack) }
-        } else if let Some(learning) = state.place.learning() {
-            <LessonBar learning={Rc::clone(learning)} />
-            <AnswerBar />
-        } else if let Some(task) = state.lesson_task() {
-            { task_header(dispatch, task) }
-        } else {
-            <TopBar
-                offer={state.opening.offer.clone()}
-                told={state.place.told().map(|told| AttrValue::from(told.lesson.title.clone()))}
-                note={state.place.note()}
-                voice={state.visitor.voice}
-                ease={state.visitor.ease}
-            />
-            if state.visitor.is_welcomed() {
-                <welcome::Welcome />
-            }
-        }
-    }
-}
-
-/// Returns the classes of the main part of the lab.
-fn classes(state: &State) -> Classes {
-    let is_lab = !state.has_simple_picture();
-    let flags = [
-        ("staged", is_lab),
-        ("reading", is_lab && matches!(state.panels.table, Table::History | Table::Messages | Table::Events)),
-        ("comparing", is_lab && state.run.other.is_some()),
-        ("learning", !is_lab),
-        ("playing", state.playback.playing),
-        ("inspected", is_lab && state.panels.fills_side()),
-        ("recorded", state.run.foreign.is_some()),
-        ("awaiting", state.opening.awaits_build()),
-    ];
-    let set = flags.into_iter().filter_map(|(name, is_set)| is_set.then_some(name));
-    classes!("places", set.collect::<Classes>())
 }
 
 fn dialog(state: &State, open: Dialog) -> Html {
@@ -290,17 +191,6 @@ fn dialog(state: &State, open: Dialog) -> Html {
         Dialog::Result => html! { <ExamResult progress={Rc::clone(&state.visitor.progress)} /> },
         Dialog::Teaching(open) => html! { <Teach {open} results={state.visitor.results.clone()} /> },
         Dialog::Help => html! { <Help /> },
-    }
-}
-
-fn clients(state: &State) -> Html {
-    html! {
-        <Clients
-            view={Rc::clone(&state.run.view)}
-            clients={state.run.setup.clients}
-            focus_count={state.panels.request_focus}
-            ask_as={state.panels.ask_as}
-        />
     }
 }
 

@@ -73,9 +73,12 @@ fn open_address(state: &mut State) {
     state.arrive(location::entry().map(StopId), &link.unwrap_or_else(location::text));
     state.notice_move(&before);
 
-    if task.is_some() {
-        state.place.set_task(task);
-        state.playback.playing = before.playback.playing && state.place.page().is_none();
+    if task.is_some()
+        && let Place::Lab(lab) = &mut state.place
+    {
+        lab.task = task;
+        state.place = Place::of_stored(lab.clone());
+        state.playback.playing = before.playback.playing;
     }
     // The run behind the results of a class is only a background.
     state.playback.playing &= state.panels.dialog.is_none();

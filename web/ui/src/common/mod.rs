@@ -11,6 +11,7 @@ pub(crate) mod pictures;
 pub(crate) mod pointing;
 pub(crate) mod questions;
 pub(crate) mod share;
+pub(crate) mod staging;
 pub(crate) mod tried;
 pub(crate) mod variables;
 pub(crate) mod words;

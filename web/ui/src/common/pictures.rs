@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::common::cluster::Cluster;
 use crate::common::logs::Log;
+use crate::common::staging::Staging;
 use crate::state::State;
 
 pub(crate) struct RingAndLogs {
@@ -19,6 +20,7 @@ pub(crate) struct RingAndLogs {
 pub(crate) fn use_ring_and_logs(state: &State, calm: &State) -> RingAndLogs {
     let gone = use_memo(state.panel_version, |_| calm.overwritten());
     let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.run.mistaken());
+    let learning = state.place.learning().cloned();
 
     let ring = html! {
         <Cluster
@@ -29,18 +31,18 @@ pub(crate) fn use_ring_and_logs(state: &State, calm: &State) -> RingAndLogs {
             ease={state.visitor.ease}
             is_playing={state.playback.playing}
             {mistaken}
-            learning={state.place.learning().cloned()}
+            learning={learning.clone()}
         />
     };
     let logs = html! {
-        <Log view={Rc::clone(&calm.run.view)} selection={calm.selection()} {gone} learning={state.place.learning().cloned()} />
+        <Log view={Rc::clone(&calm.run.view)} selection={calm.selection()} {gone} {learning} />
     };
     RingAndLogs { ring, logs }
 }
 
 /// Returns the view for the ring. In the exam, the answers to the clients would tell which entries are committed.
 fn cluster_view(state: &State) -> Rc<View> {
-    if !state.place.is_examining() {
+    if !Staging::of(state).is_test {
         return Rc::clone(&state.run.view);
     }
 

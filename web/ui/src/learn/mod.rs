@@ -8,4 +8,6 @@ mod player;
 pub(crate) mod practice;
 pub(crate) mod send;
 pub(crate) mod sheet;
+pub(crate) mod task;
 pub(crate) mod tour;
+mod wording;

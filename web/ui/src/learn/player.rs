@@ -8,10 +8,12 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::story::Meter;
 use yew::prelude::*;
 
+use crate::learn::wording::Wording;
 use crate::picture::stage::Headline;
 use crate::picture::steps::StepBar;
 use crate::picture::words::Words;
-use crate::state::{About, Notice};
+use crate::state::{About, Dispatch, Notice, PlaybackAction, on};
+use crate::widgets::icon::{Picture, icon};
 
 /// The contents of the player.
 pub(crate) struct Player {
@@ -75,5 +77,30 @@ pub(crate) fn notice(notice: &Notice) -> Html {
         html! { <span class="done" aria-hidden="true">{ &notice.text }</span> }
     } else {
         html! { <span class="wrong" role="alert">{ &notice.text }</span> }
+    }
+}
+
+/// Returns the button of the step bar that pauses the cluster, or lets it play.
+pub(super) fn play_button(dispatch: &Dispatch, is_playing: bool, wording: Wording<'_>) -> Html {
+    let onclick = Some(on(dispatch, PlaybackAction::PlayOrPause));
+    if is_playing {
+        icon_button("play", Picture::Pause, wording.page("pause", "Pause"), onclick)
+    } else {
+        icon_button("play", Picture::Play, wording.page("play", "Play"), onclick)
+    }
+}
+
+/// Returns a button of the step bar that shows only a picture. Without a callback, it is unavailable.
+pub(super) fn icon_button(
+    name: &'static str,
+    picture: Picture,
+    label: &str,
+    onclick: Option<Callback<MouseEvent>>,
+) -> Html {
+    let (label, unavailable) = (AttrValue::from(label.to_owned()), onclick.is_none().then_some("true"));
+    html! {
+        <button key={name} type="button" class={classes!("inside", name)} title={&label} aria-label={&label} aria-disabled={unavailable} {onclick}>
+            { icon(picture) }
+        </button>
     }
 }

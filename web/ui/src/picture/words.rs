@@ -47,6 +47,8 @@ words! {
     VotesCounted, "votes_counted", "votes";
     VotesFor, "votes_for", "votes for {server}";
     Copies, "confirmed", "copies";
+    Reaches, "reaches", "{server} reaches";
+    LargestGroup, "largest_group", "largest group";
     Majority, "majority", "majority";
     Count, "count", "{count} of {all}";
     CountRunning, "count_running", "{count} of {all} running";

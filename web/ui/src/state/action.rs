@@ -53,8 +53,8 @@ impl Action {
         )
     }
 
-    /// Whether the action is possible during a lesson, in which the student only watches and answers.
-    pub(crate) const fn fits_lessons(&self) -> bool {
+    /// Whether the course takes the action as the lab does. It gives the other actions its own meaning, or ignores them.
+    pub(crate) const fn is_same_everywhere(&self) -> bool {
         match self {
             Self::Run(_) => false,
             Self::Playback(action) => matches!(action, PlaybackAction::Frame(_)),

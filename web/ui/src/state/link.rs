@@ -63,7 +63,7 @@ impl State {
                 return Ok(format!("#{OWN}={}&beat={}", text::to_link(own)?, beat + 1));
             }
             Some(Learning::Lesson(taught)) => taught.place.as_ref().map(|place| (place, taught.beat)),
-            None => None,
+            Some(Learning::Task { .. }) | None => None,
         };
         match taught {
             Some(((shelf, name), 0)) => Ok(format!("#{}={name}", shelf.one())),

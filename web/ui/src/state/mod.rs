@@ -72,7 +72,7 @@ pub(crate) use notice::{About, News, Notice, NoticeAction};
 pub(crate) use opening::{OpenAction, Opening};
 pub(crate) use page::Page;
 pub(crate) use panels::{Dialog, Menu, Panel, PanelAction, Panels};
-pub(crate) use place::{Lab, Place, PlaceAction};
+pub(crate) use place::{Activity, Lab, Place, PlaceAction};
 pub(crate) use playback::{Playback, PlaybackAction};
 use raftarium_sim::{RunError, Setup, Shared, Timeline};
 pub(crate) use run::{LiveRun, RunAction};

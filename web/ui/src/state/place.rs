@@ -1,4 +1,4 @@
-//! The place that the page shows: the lab, a lesson or an attack, or a page that covers one of them. It is always exactly one of them.
+//! The place that the page shows: the lab, a lesson, its task or an attack, or a page that covers one of them. It is always exactly one of them.
 
 use std::rc::Rc;
 
@@ -25,7 +25,7 @@ pub(crate) enum Place {
 /// The data of the lab. Each new run starts with the default.
 #[derive(Clone, Default)]
 pub(crate) struct Lab {
-    /// The task of a cluster that has come from a lesson.
+    /// The goal above a cluster that has left a lesson in the middle.
     pub(crate) task: Option<Task>,
     pub(crate) told: Option<Rc<Told>>,
     /// The run that "New run" has replaced by this one.
@@ -39,7 +39,7 @@ pub(crate) struct Lab {
 }
 
 /// The lesson or the attack that was left for the lab.
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Told {
     pub(crate) lesson: Heading,
     pub(super) stop: StopId,
@@ -48,16 +48,30 @@ pub(crate) struct Told {
 }
 
 /// The title of a lesson, and the chapter that it is about.
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Heading {
     pub(crate) title: String,
     pub(crate) source: String,
 }
 
+/// What the visitor does with the cluster. It decides what a click, a key or a frame means.
+#[derive(Clone, Copy)]
+pub(crate) enum Activity<'a> {
+    /// The visitor has all controls of the lab.
+    Exploring,
+    /// The visitor waits for a file.
+    Waiting,
+    /// The visitor watches a beat of a lesson or of the tour, and answers its question.
+    Watching(&'a Taught),
+    /// The visitor plays freely towards a goal: in the task of a lesson, or in a challenge of the tour.
+    Playing(Task),
+    Attacking(&'a Attack),
+}
+
 /// A page in front of the run.
 #[derive(Clone)]
 pub(crate) struct Cover {
-    pub(super) page: Page,
+    pub(crate) page: Page,
     /// The place that the run belongs to. It is never a cover.
     left: Box<Place>,
 }
@@ -100,7 +114,7 @@ impl Place {
     pub(crate) fn lesson(&self) -> Option<&Taught> {
         match &**self.learning()? {
             Learning::Lesson(taught) => Some(taught),
-            Learning::Loading | Learning::Attack(_) => None,
+            Learning::Loading | Learning::Attack(_) | Learning::Task { .. } => None,
         }
     }
 
@@ -108,7 +122,7 @@ impl Place {
     pub(crate) fn attack(&self) -> Option<&Attack> {
         match &**self.learning()? {
             Learning::Attack(attack) => Some(attack),
-            Learning::Loading | Learning::Lesson(_) => None,
+            Learning::Loading | Learning::Lesson(_) | Learning::Task { .. } => None,
         }
     }
 
@@ -117,7 +131,18 @@ impl Place {
         match &**self.learning()? {
             Learning::Lesson(taught) => taught.station(),
             Learning::Attack(attack) => attack.name.as_ref().map(|_| Station::Attack(attack.level.number)),
+            Learning::Task { task, .. } => task.lesson().map(Station::Task),
             Learning::Loading => None,
+        }
+    }
+
+    pub(crate) fn activity(&self) -> Activity<'_> {
+        let Self::Learn(learning) = self else { return Activity::Exploring };
+        match &**learning {
+            Learning::Loading => Activity::Waiting,
+            Learning::Lesson(taught) => taught.challenge.map_or(Activity::Watching(taught), Activity::Playing),
+            Learning::Task { task, .. } => Activity::Playing(*task),
+            Learning::Attack(attack) => Activity::Attacking(attack),
         }
     }
 
@@ -158,15 +183,45 @@ impl Place {
         if let Self::Lab(lab) = self.of_run_mut() { Some(lab) } else { None }
     }
 
-    /// Returns the task of the lab.
-    pub(crate) fn task(&self) -> Option<Task> {
-        self.lab()?.task
+    /// Returns the place for a run of the lab that was stored with its task. The task of a lesson plays on the course's stage.
+    pub(crate) fn of_stored(lab: Lab) -> Self {
+        match lab.task.filter(|task| task.lesson().is_some()) {
+            Some(task) => Self::learn(Learning::Task { task, told: lab.told }),
+            None => Self::Lab(lab),
+        }
     }
 
-    /// Replaces the task of the lab. Does nothing in "Learn".
-    pub(crate) fn set_task(&mut self, task: Option<Task>) {
-        if let Some(lab) = self.lab_mut() {
-            lab.task = task;
+    /// Returns what a tab stores beside the run. `None` for a lesson or an attack, which need only their address.
+    pub(super) fn to_stored(&self) -> Option<Lab> {
+        match self.of_run() {
+            Self::Lab(lab) => Some(lab.clone()),
+            Self::Learn(learning) => match &**learning {
+                Learning::Task { task, told } => Some(Lab { task: Some(*task), told: told.clone(), ..Lab::default() }),
+                Learning::Loading | Learning::Lesson(_) | Learning::Attack(_) => None,
+            },
+            Self::Cover(_) => None,
+        }
+    }
+
+    /// Returns the goal of the free play, and the progress towards it.
+    pub(crate) fn task(&self) -> Option<Task> {
+        match self.activity() {
+            Activity::Exploring => self.lab()?.task,
+            Activity::Playing(task) => Some(task),
+            Activity::Waiting | Activity::Watching(_) | Activity::Attacking(_) => None,
+        }
+    }
+
+    /// Records further progress in the [`task`](Self::task).
+    pub(super) fn update_task(&mut self, new: Task) {
+        match self.of_run_mut() {
+            Self::Lab(lab) => lab.task = Some(new),
+            Self::Learn(learning) => match Rc::make_mut(learning) {
+                Learning::Lesson(taught) => taught.challenge = Some(new),
+                Learning::Task { task, .. } => *task = new,
+                Learning::Loading | Learning::Attack(_) => {}
+            },
+            Self::Cover(_) => {}
         }
     }
 
@@ -182,9 +237,9 @@ impl Place {
         }
     }
 
-    /// Returns the lesson that was left for the lab.
-    pub(crate) fn told(&self) -> Option<&Rc<Told>> {
-        self.lab()?.told.as_ref()
+    /// Returns the lesson that was left for the lab, or for its task.
+    pub(crate) fn told(&self) -> Option<Rc<Told>> {
+        self.to_stored()?.told
     }
 
     /// Changes the displayed attack.
@@ -213,11 +268,6 @@ impl Place {
     /// Whether the displayed stage has a future.
     pub(in crate::state) fn can_play(&self) -> bool {
         self.attack().is_some_and(|attack| !attack.is_over)
-    }
-
-    /// Whether a question of the exam or of a teacher waits for its answer. The picture must not give it away.
-    pub(crate) fn is_examining(&self) -> bool {
-        self.lesson().is_some_and(Taught::is_test)
     }
 
     /// Returns the first answers in the displayed lesson or question.

@@ -149,6 +149,11 @@ impl Playback {
         }
     }
 
+    /// Whether the event of the displayed beat is still to come, or under way.
+    pub(crate) fn awaits_event(&self) -> bool {
+        self.pace.caption.awaits_event(self.now)
+    }
+
     /// Whether "Auto" still leaves time to read a headline.
     pub(super) fn is_reading(&self, run: &LiveRun) -> bool {
         self.playing && self.speed == Speed::Auto && !self.pace.has_read(run)

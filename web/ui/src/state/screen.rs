@@ -8,28 +8,15 @@ use raftarium_sim::share::trace;
 use raftarium_sim::{RunError, Timed, Timeline};
 
 use crate::facts::overwritten::{Overwritten, overwritten};
-use crate::facts::tasks::Task;
 use crate::state::lab::whiteboard::Editor;
 use crate::state::learn::attack::Stage;
-use crate::state::learn::lesson::Turn;
-use crate::state::{Action, BoardAction, Page, Panels, Place, PlaceAction, Pointed, Selection, Side, State, lit};
+use crate::state::learn::lesson::{Learning, Turn};
+use crate::state::{Action, BoardAction, Panels, Place, PlaceAction, Pointed, Selection, Side, State, lit};
 
 impl State {
     /// Returns the whiteboard, if the page shows it.
     pub(crate) fn whiteboard(&self) -> Option<&Rc<Editor>> {
         self.editor.as_ref().filter(|_| matches!(&self.place, Place::Lab(lab) if lab.shows_whiteboard))
-    }
-
-    /// Returns the task, if the page shows it in the picture of a lesson. Its cluster runs in the lab, whose controls
-    /// stay hidden.
-    pub(crate) fn lesson_task(&self) -> Option<Task> {
-        let is_single_run = self.place.page().is_none() && self.whiteboard().is_none() && self.run.other.is_none();
-        self.place.task().filter(|task| task.ends_lesson() && is_single_run)
-    }
-
-    /// Whether the page has the simple picture of "Learn", without the controls of the lab.
-    pub(crate) fn has_simple_picture(&self) -> bool {
-        self.place.is_learn() || self.lesson_task().is_some()
     }
 
     /// Returns the object that the picture marks as selected. In a lesson, this can be the message to click.
@@ -134,37 +121,31 @@ impl State {
         if self.place.of_run().is_learn() {
             steps.push(PlaceAction::Learn(Turn::Lab).into());
         }
-        if self.place.task().is_some_and(Task::ends_lesson) {
-            steps.push(PlaceAction::CloseTask.into());
-        }
         steps
     }
 
-    /// Whether the displayed part has no further step.
-    pub(crate) fn is_part_finished(&self) -> bool {
+    /// Returns whether the displayed part of a lecture has steps before and after the displayed step.
+    pub(crate) fn steps_of_part(&self) -> Steps {
         if let Some(editor) = self.whiteboard() {
-            return editor.error.is_some() || editor.draft.step >= editor.last_step();
+            let (is_broken, step) = (editor.error.is_some(), editor.draft.step);
+            return Steps { is_first: is_broken || step == 0, is_last: is_broken || step >= editor.last_step() };
         }
-        if let Some(attack) = self.place.attack() {
-            return attack.is_finished();
+        if let Some(practice) = self.place.practice() {
+            return Steps { is_first: practice.is_at_start(), is_last: practice.is_finished() };
         }
-        if let Some(Page::Practice(practice)) = self.place.page() {
-            return practice.is_finished();
-        }
-        self.place.lesson().is_none_or(|taught| taught.ends())
-    }
 
-    /// Whether the displayed part has no earlier step.
-    pub(crate) fn is_part_at_start(&self) -> bool {
-        if let Some(editor) = self.whiteboard() {
-            return editor.error.is_some() || editor.draft.step == 0;
+        match self.place.learning().map(Rc::as_ref) {
+            Some(Learning::Attack(attack)) => {
+                Steps { is_first: attack.stage == Stage::Open, is_last: attack.is_finished() }
+            }
+            Some(Learning::Lesson(taught)) => Steps { is_first: taught.begins(), is_last: taught.ends() },
+            Some(Learning::Loading | Learning::Task { .. }) | None => Steps { is_first: true, is_last: true },
         }
-        if let Some(attack) = self.place.attack() {
-            return attack.stage == Stage::Open;
-        }
-        if let Some(Page::Practice(practice)) = self.place.page() {
-            return practice.is_at_start();
-        }
-        self.place.lesson().is_none_or(|taught| taught.begins())
     }
+}
+
+/// The position of the displayed step among the steps of its part.
+pub(crate) struct Steps {
+    pub(crate) is_first: bool,
+    pub(crate) is_last: bool,
 }

@@ -1,10 +1,10 @@
 //! Decides what the majority meter counts beside the text of a lesson or of the tour: votes, copies, or marks.
 
 use raftarium_sim::View;
-use raftarium_sim::core::{NodeId, Role, Term};
+use raftarium_sim::core::{Instant, NodeId, Role};
 use raftarium_sim::story::{Counts, Group, Meter, Topic};
 
-use super::{beginning_of_beat, primer};
+use crate::common::staging::{Audience, Staging};
 use crate::picture::primer::Concept;
 use crate::picture::ring::region::Marked;
 use crate::picture::words::{Word, Words};
@@ -15,10 +15,10 @@ use crate::state::learn::lesson::Taught;
 const RUNNING_MAX: usize = 4;
 
 /// Returns the meter of the displayed moment, with its label in the reader's language.
-pub(crate) fn meter(state: &State) -> Option<Meter> {
-    let taught = state.place.lesson()?;
+pub(crate) fn meter(state: &State, taught: &Taught) -> Option<Meter> {
+    let staging = Staging::of(state);
     if let Some((_, size)) = taught.groups() {
-        return of_marks(state, size);
+        return of_marks(staging, size, &state.run.view);
     }
 
     // The count would answer many a question.
@@ -26,20 +26,13 @@ pub(crate) fn meter(state: &State) -> Option<Meter> {
         return None;
     }
 
-    let mut meter = of_beat(state)?;
-    if taught.tour().is_none() {
+    let meter = of_beat(state, staging.beat?.from)?;
+    if staging.audience != Audience::Tour {
         return Some(meter);
     }
 
-    let primer = primer(state);
-    let (concept, label) = if meter.counts == Counts::Copies {
-        (Concept::Replication, Word::Copies)
-    } else {
-        (Concept::Votes, Word::VotesCounted)
-    };
-    primer.words.text(label).clone_into(&mut meter.label);
-    name_candidates(&mut meter, &primer.words);
-    primer.shows(concept).then_some(meter)
+    let concept = if meter.counts == Counts::Copies { Concept::Replication } else { Concept::Votes };
+    staging.primer.shows(concept).then(|| translated(meter, &staging.primer.words))
 }
 
 /// Names the two candidates of a meter that has a rival.
@@ -52,8 +45,8 @@ fn name_candidates(meter: &mut Meter, words: &Words) {
 /// Returns the count that the displayed beat is about.
 ///
 /// The story's count ends with the decision, but a caption goes on to tell of the later copies and of the loser's votes.
-fn of_beat(state: &State) -> Option<Meter> {
-    match of_story(state) {
+fn of_beat(state: &State, begins: Instant) -> Option<Meter> {
+    match of_story(state, begins) {
         Some(meter) if meter.counts == Counts::Copies => Some(with_later_copies(meter, &state.run.view)),
         Some(meter) if !meter.is_enough() => Some(meter),
         decided => of_winner_and_loser(state).or(decided),
@@ -91,9 +84,9 @@ fn of_winner_and_loser(state: &State) -> Option<Meter> {
 }
 
 /// Returns the count of the story that belongs to the displayed beat. A finished count ends with its beat.
-fn of_story(state: &State) -> Option<Meter> {
-    let (headline, begins) = (&*state.run.headline.line, beginning_of_beat(state));
-    if Some(headline.at) > begins {
+fn of_story(state: &State, begins: Instant) -> Option<Meter> {
+    let headline = &*state.run.headline.line;
+    if headline.at > begins {
         return headline.meter.clone();
     }
 
@@ -106,41 +99,31 @@ fn of_story(state: &State) -> Option<Meter> {
             latest = line;
         }
     }
-    latest.meter.clone().filter(|_| latest.topic == Topic::Running || Some(latest.at) > begins)
+    latest.meter.clone().filter(|_| latest.topic == Topic::Running || latest.at > begins)
 }
 
 /// Counts the group of this `size` that the reader is marking.
-fn of_marks(state: &State, size: usize) -> Option<Meter> {
-    let mut groups = marked(state);
-    if groups.first()?.servers.len() < size && state.place.tour().is_none() {
+fn of_marks(staging: Staging<'_>, size: usize, view: &View) -> Option<Meter> {
+    let mut groups = staging.marked;
+    if groups.first()?.servers.len() < size && staging.audience != Audience::Tour {
         groups.pop();
     }
 
     let Marked { name, servers, colour } = groups.pop()?;
-    let group = Group { counted: servers, voters: state.run.view.servers.len(), needed: size };
+    let group = Group { counted: servers, voters: view.servers.len(), needed: size };
     let (by, groups) = (NodeId(1), vec![group]);
     Some(Meter { counts: Counts::Group, label: name, by, term: colour, entry: None, groups, rival: None })
 }
 
-/// Returns the two groups of a question for marks, or else none.
-pub(super) fn marked(state: &State) -> Vec<Marked> {
-    let Some(([first, second], _)) = state.place.lesson().and_then(Taught::groups) else { return Vec::new() };
-    let [first_name, second_name] = names_of_groups(state, first);
-    vec![
-        Marked { name: first_name, servers: first.to_vec(), colour: Term(1) },
-        Marked { name: second_name, servers: second.to_vec(), colour: Term(2) },
-    ]
-}
-
-/// Returns the names of the two marked groups. In the tour, the `first` one has stored the newest write.
-fn names_of_groups(state: &State, first: &[NodeId]) -> [String; 2] {
-    if state.place.tour().is_none() {
-        return ["first group", "second group"].map(str::to_owned);
-    }
-
-    let holder = state.run.view.servers.iter().find(|server| first.contains(&server.id));
-    let write = holder.and_then(|server| server.log.iter().rev().find_map(|entry| entry.op.as_ref()));
-    let words = primer(state).words;
-    let stored = write.map(|write| words.fill(Word::Stored, &[("write", write)]));
-    [stored.unwrap_or_default(), words.text(Word::YourVoters).to_owned()]
+/// Returns a meter with its labels in the language of `words`.
+pub(crate) fn translated(mut meter: Meter, words: &Words) -> Meter {
+    let word = match meter.counts {
+        Counts::Copies => Word::Copies,
+        Counts::Reach => Word::Reaches,
+        Counts::Group => Word::LargestGroup,
+        _ => Word::VotesCounted,
+    };
+    meter.label = words.fill(word, &[("server", &meter.by)]);
+    name_candidates(&mut meter, words);
+    meter
 }

@@ -6,24 +6,21 @@ mod tests;
 
 use std::rc::Rc;
 
-use raftarium_sim::core::{AppendReply, Body, EntryId, Instant, NodeId};
+use raftarium_sim::core::{AppendReply, Body, EntryId};
 use raftarium_sim::levels::entry_at;
-use raftarium_sim::{Command, PacketView, ServerView, Setup, View, World};
+use raftarium_sim::{Command, PacketView, Setup, View, World};
 use yew::prelude::*;
 
-use self::meter::marked;
-pub(crate) use self::meter::meter;
+pub(crate) use self::meter::{meter, translated};
+use crate::common::staging::{Audience, Staging};
 use crate::facts::ease::Ease;
 use crate::facts::mistaken::Mistaken;
 use crate::facts::names;
-use crate::facts::tasks::Task;
 use crate::facts::traffic::{is_quiet, is_refused_connection, server_at};
-use crate::picture::primer::Primer;
 use crate::picture::ring::moment::{Moment, moments};
 use crate::picture::ring::speech::{Cargo, command};
 use crate::picture::ring::{ClusterPicture, Input, Scene, Setting};
-use crate::state::learn::lesson::{Learning, Taught, Turn};
-use crate::state::learn::tour::Tour;
+use crate::state::learn::lesson::{Learning, Turn};
 use crate::state::{
     About, Action, NoticeAction, PanelAction, PlaceAction, Pointed, RunAction, Selection, Side, State, latest,
     use_dispatch, use_side,
@@ -67,70 +64,33 @@ pub(crate) fn Cluster(props: &Props) -> Html {
 
 /// Adds the facts of the `cluster` to the properties, and the rules of the place on the `page`.
 fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
-    let setting = match page.place.lesson() {
-        Some(taught) if taught.tour().is_some() => Setting::Tour,
-        _ if page.has_simple_picture() => Setting::Lesson,
-        _ => Setting::Lab,
+    let staging = Staging::of(page);
+    let setting = match staging.audience {
+        Audience::Lab => Setting::Lab,
+        Audience::Tour => Setting::Tour,
+        Audience::Course | Audience::Exercise => Setting::Lesson,
     };
-    let primer = primer(page);
 
     Scene {
         view: Rc::clone(&props.view),
         setup: Rc::clone(&props.setup),
         cargo: cargo(cluster),
         // The wave of a commit would answer a question of the exam.
-        moments: if page.place.is_examining() { Rc::default() } else { recent_moments(cluster) },
+        moments: if staging.is_test { Rc::default() } else { recent_moments(cluster) },
         protection: cluster.run.with_world(World::protection),
         mistaken: Rc::clone(&props.mistaken),
         setting,
         ease: props.ease,
         is_playing: props.is_playing,
-        tells_majority: !page.place.lesson().is_some_and(asks_later),
-        marked: marked(page),
+        tells_majority: !staging.hides_majority,
+        marked: staging.marked,
         selection: props.selection,
         pointed: props.pointed,
-        invited: invited(page),
-        takes_lines: setting != Setting::Tour || is_challenge(page) || primer.cut.is_some(),
+        invited: staging.invited,
+        takes_lines: !staging.ignores_lines,
         has_hand: props.has_hand,
-        primer,
+        primer: staging.primer,
     }
-}
-
-fn is_challenge(state: &State) -> bool {
-    state.place.challenge().is_some()
-}
-
-/// Whether the reader still has to answer a question about this run. Most are about the side with the majority.
-fn asks_later(taught: &Taught) -> bool {
-    let scene = taught.scene();
-    let mut later =
-        scene.path.beats.iter().skip(taught.beat + 1 - scene.first).filter_map(|beat| beat.question.as_ref());
-    taught.has_choice() || later.any(|question| question.choices.len() > 1 && !question.is_slider())
-}
-
-/// Returns the servers on which a click answers the question, or does a part of the task.
-fn invited(state: &State) -> Vec<NodeId> {
-    let question = state.place.lesson().and_then(Taught::question);
-    let choices = question.map_or(&[][..], |question| &question.choices);
-    let is_answer = |id: &NodeId| choices.iter().any(|choice| Taught::server_of(choice) == Some(*id));
-
-    let task = state.place.challenge().or(state.lesson_task());
-    let takes_any = task.and_then(Task::click).is_some();
-    let marking = state.place.lesson().filter(|taught| taught.group_size().is_some());
-
-    let is_invited =
-        |it: &&ServerView| takes_any || is_answer(&it.id) || marking.is_some_and(|taught| taught.may_mark(it));
-    state.run.view.servers.iter().filter(is_invited).map(|server| server.id).collect()
-}
-
-/// Returns the words of the pictures, and the concepts that they may show.
-pub(crate) fn primer(state: &State) -> Primer {
-    state.place.tour().map(Tour::primer).unwrap_or_default()
-}
-
-/// Returns the time up to which events belong to earlier beats. `None` outside of lessons and the tour.
-pub(super) fn beginning_of_beat(state: &State) -> Option<Instant> {
-    Some(state.place.lesson()?.shown()?.from)
 }
 
 /// Returns what has just happened on the servers. In a lesson, a moment ends with its beat.
@@ -140,7 +100,7 @@ pub(crate) fn recent_moments(state: &State) -> Rc<[Moment]> {
     let past = &records[..records.partition_point(|record| record.id.0 < count)];
     let mut moments = moments(&state.run.view, past);
 
-    let begins = beginning_of_beat(state);
+    let begins = Staging::of(state).beat.map(|beat| beat.from);
     moments.retain(|moment| Some(moment.at) > begins);
     moments.into()
 }
@@ -204,7 +164,7 @@ fn action(input: Input, state: &State) -> Action {
         Input::Partition(groups) if tour.is_some_and(|tour| tour.asks_for_cut(&groups)) => {
             PlaceAction::Learn(Turn::Answer(0)).into()
         }
-        Input::Partition(groups) if tour.is_none() || is_challenge(state) => {
+        Input::Partition(groups) if tour.is_none_or(|tour| tour.challenge().is_some()) => {
             RunAction::Do(Command::Partition { groups }).into()
         }
         Input::Partition(_) | Input::MissedLine => {

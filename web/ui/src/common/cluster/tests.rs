@@ -8,7 +8,7 @@ mod motion;
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use raftarium_sim::core::{Event, Mistake, Role, Term};
+use raftarium_sim::core::{Event, Instant, Mistake, NodeId, Role, Term};
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::{Address, ClientId, Op, PacketId, PacketKind, Record, TraceEvent};
 
@@ -22,8 +22,18 @@ use crate::picture::ring::disc::Press;
 use crate::picture::ring::moment::Feat;
 use crate::picture::ring::speech::{Look, Message};
 use crate::picture::words::Word;
+use crate::state::learn::lesson::Taught;
 use crate::state::learn::tour::{self, LESSON, PLAN, TOUR};
 use crate::state::{OpenAction, Opened, PlaybackAction, Shelf, Wanted};
+
+fn beginning_of_beat(state: &State) -> Option<Instant> {
+    Staging::of(state).beat.map(|beat| beat.from)
+}
+
+/// Returns the meter beside the caption of a beat.
+fn meter(state: &State) -> Option<raftarium_sim::story::Meter> {
+    super::meter(state, state.place.lesson()?)
+}
 
 /// The real time of a frame, in microseconds.
 const FRAME: u32 = 33_000;

@@ -22,8 +22,8 @@ use self::marks::{Candidates, Fates, Marks};
 use self::metrics::Setting;
 use self::panel::Panel;
 use self::scene::Detail;
+use crate::common::staging::{Audience, Staging};
 use crate::facts::overwritten::Overwritten;
-use crate::facts::progress::EXAM;
 use crate::picture::primer::Concept;
 use crate::picture::use_side;
 use crate::state::learn::attack::ledger::Ledger;
@@ -56,20 +56,20 @@ pub(crate) fn Log(props: &Props) -> Html {
     let page = latest();
     let marks = use_marks(&page);
 
-    let lesson = page.place.lesson();
-    let setting = match lesson {
-        Some(lesson) if lesson.number() >= EXAM || lesson.own.is_some() => Setting::Exercise,
-        _ if page.has_simple_picture() => Setting::Lesson,
-        _ => Setting::Lab,
+    let staging = Staging::of(&page);
+    let setting = match staging.audience {
+        Audience::Lab => Setting::Lab,
+        Audience::Tour | Audience::Course => Setting::Lesson,
+        Audience::Exercise => Setting::Exercise,
     };
-    let Some(detail) = detail(&page) else { return Html::default() };
+    let Some(detail) = detail(&page, &staging) else { return Html::default() };
 
     html! {
         <Panel
             view={Rc::clone(&props.view)}
             selection={props.selection}
             gone={Rc::clone(&props.gone)}
-            beat={lesson.and_then(|lesson| lesson.shown().cloned())}
+            beat={staging.beat.cloned()}
             ledger={props.ledger.clone()}
             {marks}
             {setting}
@@ -79,24 +79,19 @@ pub(crate) fn Log(props: &Props) -> Html {
 }
 
 /// Returns how much the logs tell. `None` while the tour hides them.
-fn detail(state: &State) -> Option<Detail> {
-    if let Some(tour) = state.place.tour() {
-        let primer = tour.primer();
-        return primer.shows(Concept::Logs).then_some(Detail::Tour(primer));
+fn detail(state: &State, staging: &Staging<'_>) -> Option<Detail> {
+    match staging.audience {
+        Audience::Lab => Some(Detail::Lab),
+        Audience::Tour => staging.primer.shows(Concept::Logs).then(|| Detail::Tour(staging.primer.clone())),
+        Audience::Course | Audience::Exercise if staging.is_test => Some(Detail::Exam),
+        Audience::Course | Audience::Exercise => Some(Detail::Lesson(named_variables(state))),
     }
-
-    Some(match state.place.lesson() {
-        Some(lesson) if lesson.is_test() => Detail::Exam,
-        Some(_) => Detail::Lesson(named_variables(state)),
-        None if state.has_simple_picture() => Detail::Lesson(Vec::new()),
-        None => Detail::Lab,
-    })
 }
 
 /// Returns the whole logs as the page draws them. `None` if it draws none.
 #[cfg(test)]
 pub(crate) fn drawn(state: &State) -> Option<raftarium_sim::notation::Picture> {
-    let (view, detail) = (&state.run.view, detail(state).filter(|_| state.place.has_logs())?);
+    let (view, detail) = (&state.run.view, detail(state, &Staging::of(state)).filter(|_| state.place.has_logs())?);
     let marks = Marks::with_fates(state, Fates::default());
     let scene =
         scene::Scene { view, marks: &marks, detail: &detail, gone: &[], ledger: None, selection: state.selection() };

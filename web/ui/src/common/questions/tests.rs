@@ -75,7 +75,8 @@ fn an_unlisted_run_is_offered_only_while_it_is_displayed() {
         let state = follow(start(), &questions, &format!("#question=snapshot-crash&run={run}"));
         assert_eq!(offered(&state), positions);
 
-        let beyond = after(state, [PlaceAction::Learn(Turn::NextLesson).into()]);
+        let beats = state.place.lesson().expect("a story").len();
+        let beyond = after(state, vec![PlaceAction::Learn(Turn::Next).into(); beats]);
         assert_eq!(beyond.panels.dialog, Some(Dialog::Library(Shelf::Questions)), "{run}");
     }
 }

@@ -74,8 +74,8 @@ pub(crate) fn key_meaning(event: &KeyboardEvent, focus: Focus, state: &State) ->
     }
 
     if step.is_forward() {
-        state.is_part_finished().then(|| LectureAction::Next.into())
+        state.steps_of_part().is_last.then(|| LectureAction::Next.into())
     } else {
-        state.is_part_at_start().then(|| LectureAction::Back.into())
+        state.steps_of_part().is_first.then(|| LectureAction::Back.into())
     }
 }

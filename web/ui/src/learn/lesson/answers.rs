@@ -1,9 +1,9 @@
-//! The buttons that answer a question. They are never in the place of "Next", so a second click there gives no answer.
+//! The buttons that answer a question. They are never in the place of the main button, so a second click there gives no answer.
 
 use raftarium_sim::View;
 use yew::prelude::*;
 
-use super::wording::Wording;
+use crate::learn::wording::Wording;
 use crate::state::learn::lesson::{Taught, Turn};
 use crate::state::{Dispatch, PlaceAction, on};
 
@@ -13,8 +13,8 @@ pub(super) fn answers(dispatch: &Dispatch, taught: &Taught, view: &View, wording
     let is_open = taught.question().is_some() || taught.group_size().is_some();
     let question = taught.shown()?.question.as_ref().filter(|_| is_open)?;
 
-    // In the tour, "Next" makes a move.
-    if taught.tour().is_some() && question.choices.len() == 1 {
+    // The main button makes a move.
+    if question.choices.len() == 1 {
         return None;
     }
 

@@ -9,9 +9,8 @@ use crate::common::header::{Tab, places};
 use crate::common::questions::questions_button;
 use crate::common::share::share;
 use crate::facts::progress::{EXAM, EXERCISES, LESSONS};
-use crate::facts::tasks::Task;
 use crate::state::learn::lesson::{Learning, Taught};
-use crate::state::{Dispatch, use_dispatch};
+use crate::state::use_dispatch;
 use crate::widgets::drop::drop_down;
 
 /// With more beats, numbers replace the dots.
@@ -28,13 +27,19 @@ pub(crate) fn LessonBar(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let taught = match &*props.learning {
         Learning::Lesson(taught) => Some(taught),
-        Learning::Loading | Learning::Attack(_) => None,
+        Learning::Loading | Learning::Attack(_) | Learning::Task { .. } => None,
     };
+    let task = if let Learning::Task { task, .. } = &*props.learning { task.lesson() } else { None };
     let story = taught.filter(|taught| taught.course().is_none());
     html! {
         <header class={classes!("bar", "lesson", "teaching", story.map(|_| "story"))}>
             { places(&dispatch, Tab::Learn) }
             { for taught.map(place) }
+            if let Some(lesson) = task {
+                <p class="place">
+                    <span><span class="wide-only">{ format!("Task {lesson} of {LESSONS} · ") }</span><strong>{ "Try it yourself" }</strong></span>
+                </p>
+            }
             if let Some(taught) = story {
                 <div class="wide-only">{ questions_button(&dispatch) }</div>
                 { drop_down("checks", "Checks", html! { "Checks" }, checks(&taught.lesson)) }
@@ -99,17 +104,5 @@ fn checks(lesson: &Lesson) -> Html {
             { for lesson.outcome.iter().map(|outcome| html! { <p>{ &outcome.words }</p> }) }
             <ul>{ for lesson.steps.iter().flat_map(|step| &step.expected).map(check) }</ul>
         </>
-    }
-}
-
-/// Returns the bar above the task of a lesson.
-pub(crate) fn task_header(dispatch: &Dispatch, task: Task) -> Html {
-    html! {
-        <header class="bar lesson teaching">
-            { places(dispatch, Tab::Learn) }
-            <p class="place">
-                <span><span class="wide-only">{ format!("Lesson {} of {LESSONS} · ", task.number) }</span><strong>{ "Task" }</strong></span>
-            </p>
-        </header>
     }
 }

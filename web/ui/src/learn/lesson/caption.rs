@@ -6,14 +6,15 @@ use raftarium_sim::story::commas;
 use yew::prelude::*;
 
 use super::reports::Reports;
-use super::wording::Wording;
 use crate::common::words::{coloured, untranslated_names, with_names};
 use crate::learn::player::{Caption, remark};
+use crate::learn::wording::Wording;
 use crate::state::learn::lesson::{Feedback, Taught, Turn, minutes};
 use crate::state::learn::tour::Tour;
 use crate::state::{Dispatch, PlaceAction, State, on};
 
-pub(super) fn of_beat(dispatch: &Dispatch, state: &State, taught: &Taught, beat: &Beat) -> Caption {
+pub(super) fn of_beat(dispatch: &Dispatch, state: &State, taught: &Taught) -> Caption {
+    let Some(beat) = taught.shown() else { return Caption { lead: Html::default(), remarks: Vec::new() } };
     let wording = Wording::of(state);
     let mut remarks = Vec::new();
     remarks.extend(taught.feedback.as_ref().and_then(|feedback| verdict(feedback, wording)));

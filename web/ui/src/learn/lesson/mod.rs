@@ -1,39 +1,35 @@
-//! Lessons in beats, with questions whose answers run. The tour, scenarios, broken rules and tasks are told in the same way.
+//! Lessons in beats, with questions whose answers run. The tour, scenarios and broken rules are told in the same way.
 //!
-//! They all play on one [`Stage`]: the [`caption`] on top, the ring and the logs, a row with the [`answers`] or the
-//! [`controls`] of a task, and the [`steps`] at the bottom. Each part has a box of a fixed size, so the picture and the
-//! buttons stay in their places from beat to beat.
+//! [`Lesson`] fills the player with the [`caption`] of a beat, the ring and the logs, the [`answers`] and the [`steps`]. It
+//! also shows free play, so that the ring and the buttons keep their elements from a beat to a challenge or a task.
 
 mod answers;
 pub(crate) mod bar;
 mod caption;
-mod controls;
 mod data;
 pub(crate) mod keys;
-mod receipts;
 mod reports;
 pub(crate) mod result;
 mod slider;
 mod steps;
-pub(crate) mod task;
-mod wording;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use self::wording::Wording;
 use crate::browser::element;
 use crate::browser::focus::recover;
 use crate::common::cluster::meter;
 use crate::common::pictures::{RingAndLogs, use_ring_and_logs};
-use crate::facts::progress::EXAM;
-use crate::facts::tasks::Task;
 use crate::learn::player::{Caption, Player, notice, pictures};
+use crate::learn::task;
+use crate::learn::wording::Wording;
 use crate::picture::stage::CAPTION;
+use crate::picture::steps::{StepBar, StepButton};
+use crate::picture::words::Words;
 use crate::state::learn::lesson::Taught;
 use crate::state::learn::tour::Tour;
-use crate::state::{Dispatch, State, use_dispatch};
+use crate::state::{Activity, Dispatch, State, use_dispatch};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -54,114 +50,108 @@ pub(crate) struct Props {
 
 /// The main part of the page in the tour, in a lesson and in its task.
 #[component]
-pub(crate) fn Stage(props: &Props) -> Html {
-    let state = &props.state;
-    let (dispatch, wording) = (use_dispatch(), Wording::of(state));
+pub(crate) fn Lesson(props: &Props) -> Html {
+    let (state, dispatch) = (&props.state, use_dispatch());
     let calm = use_memo(state.panel_version, |_| State::clone(state));
     let RingAndLogs { ring, logs } = use_ring_and_logs(state, &calm);
     let table = props.table.clone().or_else(|| state.place.has_logs().then_some(logs));
-    use_reading_place(state);
+    let cluster = html! { <>{ ring }{ table }</> };
 
-    let hint = task::use_hint(task_of(state));
-    let name = if state.lesson_task().is_some() { "Task" } else { wording.page("explanation", "Lesson") };
+    let activity = state.place.activity();
+    let hint = task::use_hint(if let Activity::Playing(task) = activity { Some(task) } else { None });
+    use_reading_place(activity, Wording::of(state));
 
-    let picture = if let Some(picture) = &props.picture {
-        picture.clone()
-    } else if state.place.lesson().is_some_and(Taught::is_text_only) {
-        Html::default()
-    } else {
-        pictures(html! {
-            <>
-                { ring }
-                { table }
-                if let Some(tour) = calm.place.tour() {
-                    { receipts::receipts(tour, &calm.run.view) }
-                } else {
-                    { data::data(state, &calm.run.view) }
-                }
-                { props.beside.clone() }
-            </>
-        })
+    let player = match activity {
+        Activity::Watching(taught) => beat(&dispatch, props, &calm, taught, cluster),
+        Activity::Playing(task) => {
+            Player { now: state.playback.now, ..task::player(&dispatch, &calm, task, &hint, cluster) }
+        }
+        Activity::Waiting | Activity::Exploring | Activity::Attacking(_) => loading(state, cluster),
     };
-
-    Player {
-        name: name.to_owned(),
-        class: classes(state),
-        now: state.playback.now,
-        caption: caption(&dispatch, state, &hint),
-        caption_name: wording.page("text", "Text").to_owned(),
-        meter: if props.picture.is_none() { meter(&calm) } else { None },
-        words: wording.picture(),
-        picture,
-        tray: html! { <>{ buttons(&dispatch, state) }{ props.below.clone() }</> },
-        steps: steps::step_bar(&dispatch, state),
-    }
-    .html()
+    player.html()
 }
 
-/// Returns the task in which the reader acts freely: the task of a lesson, or a challenge of the tour.
-fn task_of(state: &State) -> Option<Task> {
-    state.lesson_task().or_else(|| state.place.challenge())
-}
+/// Fills the player with the current beat. `cluster` has the ring and the logs.
+fn beat(dispatch: &Dispatch, props: &Props, calm: &State, taught: &Taught, cluster: Html) -> Player {
+    let (state, wording) = (&*props.state, Wording::of(&props.state));
 
-fn caption(dispatch: &Dispatch, state: &State, hint: &task::Hint) -> Caption {
-    let beat = state.place.lesson().and_then(|taught| Some((taught, taught.shown()?)));
-    let mut caption = match (task_of(state), beat) {
-        (Some(task), _) => task::caption(state, task, hint),
-        (None, Some((taught, beat))) => caption::of_beat(dispatch, state, taught, beat),
-        (None, None) => Caption { lead: "Loading the lesson…".into(), remarks: Vec::new() },
-    };
+    let mut caption = caption::of_beat(dispatch, state, taught);
     caption.remarks.extend(state.notice.as_deref().map(notice));
-    caption
-}
 
-/// Returns the row of buttons below the picture.
-fn buttons(dispatch: &Dispatch, state: &State) -> Html {
-    if let Some(task) = task_of(state) {
-        return controls::controls(dispatch, state, task);
-    }
-    let Some(taught) = state.place.lesson() else { return Html::default() };
+    let data = taught.tour().is_none().then(|| data::data(state, &calm.run.view));
+    let picture = match &props.picture {
+        Some(picture) => picture.clone(),
+        None if taught.is_text_only() => Html::default(),
+        None => pictures(html! { <>{ cluster }{ data }{ props.beside.clone() }</> }),
+    };
 
-    html! {
+    let tray = html! {
         <>
             if let Some((question, chosen)) = taught.slider() {
                 { slider::slider(dispatch, question, chosen) }
             }
-            { answers::answers(dispatch, taught, &state.run.view, Wording::of(state)) }
+            { answers::answers(dispatch, taught, &state.run.view, wording) }
             { steps::exits(dispatch, state, taught) }
+            { props.below.clone() }
         </>
+    };
+
+    Player {
+        name: wording.page("explanation", "Lesson").to_owned(),
+        class: classes(state, taught),
+        now: state.playback.now,
+        caption,
+        caption_name: wording.page("text", "Text").to_owned(),
+        meter: if props.picture.is_none() { meter(calm, taught) } else { None },
+        words: wording.picture(),
+        picture,
+        tray,
+        steps: steps::step_bar(dispatch, state, taught),
     }
 }
 
-fn classes(state: &State) -> Classes {
-    let taught = state.place.lesson();
-    let task = task_of(state);
-    let has_ended =
-        task.is_none() && taught.and_then(Taught::shown).is_some_and(|beat| state.playback.now >= beat.until);
-    let is_exercise = taught.is_some_and(|taught| taught.number() >= EXAM || taught.own.is_some());
+fn loading(state: &State, cluster: Html) -> Player {
+    Player {
+        name: "Lesson".to_owned(),
+        class: Classes::new(),
+        now: state.playback.now,
+        caption: Caption {
+            lead: "Loading the lesson…".into(),
+            remarks: Vec::from_iter(state.notice.as_deref().map(notice)),
+        },
+        caption_name: "Text".to_owned(),
+        meter: None,
+        words: Words::default(),
+        picture: pictures(cluster),
+        tray: Html::default(),
+        steps: StepBar::new(StepButton::back(None)),
+    }
+}
 
+fn classes(state: &State, taught: &Taught) -> Classes {
+    let has_ended = taught.shown().is_some_and(|beat| state.playback.now >= beat.until);
     classes!(
         state.playback.playing.then_some("playing"),
         // The run of a settled cluster plays on, so `playing` doesn't tell whether the beat's own motion is over.
         has_ended.then_some("ended"),
-        task.map(|_| "free"),
-        is_exercise.then_some("exercise"),
-        taught.is_some_and(Taught::is_text_only).then_some("text-only"),
-        state.place.tour().is_some_and(Tour::breaks_a_rule).then_some("not-raft"),
+        taught.is_exercise().then_some("exercise"),
+        taught.is_text_only().then_some("text-only"),
+        taught.tour().is_some_and(Tour::breaks_a_rule).then_some("not-raft"),
     )
 }
 
 /// Shows each new caption from its top. If the pressed button has disappeared, the keyboard continues at the caption.
 #[hook]
-fn use_reading_place(state: &State) {
-    let taught = state.place.lesson();
+fn use_reading_place(activity: Activity<'_>, wording: Wording<'_>) {
+    let taught = if let Activity::Watching(taught) = activity { Some(taught) } else { None };
     let says = taught.and_then(Taught::shown).map(|beat| beat.says.clone());
     use_effect_with(says, |_| _ = element(CAPTION).inspect(|caption| caption.set_scroll_top(0)));
 
     // The tour's first screen leaves the focus alone, because a page that has the tour in a frame would scroll there.
-    let may_focus = use_mut_ref(|| state.place.tour().is_none());
+    let may_focus = use_mut_ref(|| wording.tour().is_none());
     let buttons = taught.map(|taught| (taught.beat, taught.question().is_some(), taught.card));
-    use_effect_with((buttons, task_of(state).map(Task::position)), move |_| {
+    let step = if let Activity::Playing(task) = activity { Some(task.step_id()) } else { None };
+    use_effect_with((buttons, step), move |_| {
         if may_focus.replace(true) {
             recover(CAPTION);
         }

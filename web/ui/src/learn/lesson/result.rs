@@ -128,7 +128,7 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
     }
 }
 
-/// Returns the ways from the end of the course or the exam to the practice and to the map.
+/// Returns the ways from the end of the exam to the practice and to the map.
 pub(super) fn onward(dispatch: &Dispatch) -> Html {
     let (practise, map) = (on(dispatch, PracticeAction::Start), on(dispatch, PlaceAction::ShowPage(Some(Page::Map))));
     html! {

@@ -1,4 +1,4 @@
-//! The last screen of the tour: the three rules, the link for a friend, and the ways to the rest of the page.
+//! The last screen of the tour: the three rules, the link for a friend, and two offers beside the course.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::picture::primer::Primer;
 use crate::picture::words::Word;
 use crate::state::learn::lesson::Turn;
 use crate::state::learn::tour::Language;
-use crate::state::{About, Dispatch, NoticeAction, OpenAction, PlaceAction, Shelf, Wanted, latest, on, use_dispatch};
+use crate::state::{About, Dispatch, NoticeAction, PlaceAction, latest, on, use_dispatch};
 
 const PAPER: &str = "https://raft.github.io/raft.pdf";
 
@@ -112,8 +112,6 @@ pub(super) fn ways_on(dispatch: &Dispatch, language: &Language) -> Html {
     html! {
         <div class="exits">
             <CopyLink label={language.page("copy").to_owned()} done={language.page("copied").to_owned()} />
-            { way("attacks", on(dispatch, OpenAction::Want(Wanted::new(Shelf::Attacks, "1")))) }
-            { way("lessons", on(dispatch, OpenAction::Want(Wanted::new(Shelf::Lessons, "1")))) }
             { way("lab", on(dispatch, PlaceAction::Learn(Turn::Lab))) }
             <a class="button" href={PAPER} target="_blank" rel="noreferrer">{ label("paper") }</a>
         </div>
@@ -143,5 +141,5 @@ fn CopyLink(props: &CopyProps) -> Html {
             }
         });
     });
-    html! { <button type="button" class="button primary" aria-live="polite" {onclick}>{ label }</button> }
+    html! { <button type="button" class="button" aria-live="polite" {onclick}>{ label }</button> }
 }

@@ -15,7 +15,7 @@ use yew::prelude::*;
 
 use crate::browser::language::{preferences, use_document_in};
 use crate::facts::glossary::Glossary;
-use crate::learn::lesson::Stage;
+use crate::learn::lesson::Lesson;
 use crate::state::{State, use_dispatch};
 
 /// Returns the page of a state whose place is the tour.
@@ -43,7 +43,7 @@ fn TourPage(Props { state }: &Props) -> Html {
         <ContextProvider<Rc<Glossary>> context={Rc::clone(&language.glossary)}>
             <div class="tour" lang={language.tag.clone()} data-screen={screen.name.clone()}>
                 { bar::bar(&dispatch, tour, tour.offer(&preferences)) }
-                <Stage state={Rc::clone(state)} {picture} {below} />
+                <Lesson state={Rc::clone(state)} {picture} {below} />
             </div>
         </ContextProvider<Rc<Glossary>>>
     }

@@ -187,7 +187,7 @@ impl State {
 
     /// Returns from the lab to its lesson or attack.
     pub(in crate::state) fn return_to_lesson(&mut self) {
-        let Some(told) = self.place.told().cloned() else { return };
+        let Some(told) = self.place.told() else { return };
         if self.return_to(told.stop).is_err() {
             self.open_address(&told.link);
         }

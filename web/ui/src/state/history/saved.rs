@@ -101,7 +101,8 @@ fn saved_ids() -> Vec<StopId> {
 /// If the stop doesn't fit. Its earlier text is gone then, because the address is newer.
 pub(crate) fn save(state: &State, link: &str) -> Result<(), Unsaved> {
     let is_recording = !state.run.is_simulated() && state.cover().is_none();
-    if link.is_empty() || is_recording || state.place.is_learn() || state.lectures.seat.is_some() {
+    let needs_only_address = state.cover().is_none() && state.place.to_stored().is_none();
+    if link.is_empty() || is_recording || needs_only_address || state.lectures.seat.is_some() {
         return Ok(());
     }
     let own = key(state.history.here);
@@ -160,7 +161,7 @@ impl Unsaved {
 /// Returns the text of the stop of `state`, whose address is `link`.
 pub(super) fn write(state: &State, link: &str) -> Result<String, Unsaved> {
     let start = Saved { version: VERSION, link: link.to_owned(), ..Saved::default() };
-    let saved = match state.place.lab().filter(|_| state.cover().is_none()) {
+    let saved = match state.place.to_stored().filter(|_| state.cover().is_none()) {
         Some(lab) => Saved {
             at: state.playback.now,
             event: state.run.timeline.borrow().events_of_moment(),
@@ -240,7 +241,8 @@ fn read_run(saved: Saved) -> Option<State> {
     state.playback.playing = saved.playing;
 
     let (task, told) = (saved.task.as_deref().and_then(Task::read), saved.told.map(Rc::new));
-    state.place = Place::Lab(Lab { task, told, replaced: saved.replaced, ..Lab::default() });
+    let lab = Lab { task, told, replaced: saved.replaced, ..Lab::default() };
+    state.place = if state.run.other.is_some() { Place::Lab(lab) } else { Place::of_stored(lab) };
     state.take_viewpoint(viewpoint);
     Some(state)
 }

@@ -4,6 +4,7 @@ use raftarium_sim::{BranchId, Command};
 
 use super::saved::Unsaved;
 use super::*;
+use crate::facts::path::Station;
 use crate::fixture::{after, at, crash, start};
 use crate::state::address::Address;
 use crate::state::lab::whiteboard::Draft;
@@ -76,7 +77,7 @@ fn back_and_forward_return_to_each_stop_as_it_was_left() {
         (vec![board()], BoardAction::LetItRun.into()),
         (vec![board()], typed("#whiteboard=figure-7")),
         (vec![lesson()], learn(Turn::Lab)),
-        (vec![lesson()], learn(Turn::Task)),
+        (vec![lesson()], PlaceAction::GoTo(Station::Task(4)).into()),
         (vec![lesson()], typed("#whiteboard")),
     ];
     for (before, way) in ways {
@@ -193,11 +194,11 @@ fn a_reload_keeps_the_marks_of_branches_and_a_comparison() {
 
 #[test]
 fn a_reload_keeps_the_task_and_the_way_back() {
-    let task = after(start(), [lesson(), learn(Turn::Task)]);
+    let task = after(start(), [lesson(), PlaceAction::GoTo(Station::Task(4)).into()]);
     let again = reloaded(&task).expect("just saved");
     assert_eq!(again.place.task(), task.place.task());
 
-    let wanted = after(Rc::new(again), [learn(Turn::Return)]).opening.wanted.clone().expect("the lesson loads");
+    let wanted = after(Rc::new(again), [learn(Turn::Back)]).opening.wanted.clone().expect("the lesson loads");
     assert_eq!((wanted.name.as_str(), wanted.beat), ("04-the-leader-crashes", 1));
 }
 

@@ -23,14 +23,15 @@ pub(in crate::state) use turn::Effect;
 pub(crate) use variables::named_variables;
 
 use crate::facts::path::Station;
-use crate::facts::progress::{EXAM, Progress};
+use crate::facts::progress::{EXAM, Progress, number_of};
 use crate::facts::results::Given;
 use crate::facts::tasks::{Control, Task};
 use crate::picture::primer::Concept;
 use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
 use crate::state::learn::tour::{Guide, TOUR};
-use crate::state::{Entry, Place, Pointed, Selection, Shelf};
+use crate::state::place::Told;
+use crate::state::{Activity, Entry, Place, Pointed, Selection, Shelf};
 
 /// The content of the page while somebody learns.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +40,11 @@ pub(crate) enum Learning {
     /// A lesson that is being fetched.
     Loading,
     Lesson(Taught),
+    /// The task after a lesson, and the way back to that lesson if the learner has come from there.
+    Task {
+        task: Task,
+        told: Option<Rc<Told>>,
+    },
     Attack(Attack),
 }
 
@@ -96,10 +102,8 @@ pub(crate) struct Feedback {
 /// The decisions of a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Turn {
-    /// Goes on. A lesson of the course ends with its attack.
+    /// Does what the main button does: makes a move, shows an answer, or goes on to the next beat or the next station.
     Next,
-    /// Goes to the next lesson, without the attack.
-    NextLesson,
     /// Goes from the end of a lesson to its optional scenes.
     Deeper,
     Back,
@@ -116,8 +120,6 @@ pub(crate) enum Turn {
     CloseCard,
     /// Continues in the lab, at this moment.
     Lab,
-    /// Opens the task of the lesson.
-    Task,
     /// Returns from the lab.
     Return,
 }
@@ -198,7 +200,17 @@ impl Taught {
 
     /// Whether a question waits whose answer counts: in the exam, or in a teacher's exercise.
     pub(crate) fn is_test(&self) -> bool {
-        self.has_choice() && (self.number() >= EXAM || self.own.is_some())
+        self.has_choice() && self.is_exercise()
+    }
+
+    /// Whether the lesson is an exercise of the exam, or a teacher's own.
+    pub(crate) fn is_exercise(&self) -> bool {
+        self.number() >= EXAM || self.own.is_some()
+    }
+
+    /// Whether a question waits that a lecture doesn't let the main button pass. A move and the tour's questions are no such.
+    pub(crate) fn asks_in_lecture(&self) -> bool {
+        self.guide.is_none() && self.question().is_some_and(|question| question.choices.len() != 1)
     }
 
     /// Returns the turn for a presenter's clicker. It also gives the right answers, marks servers and moves sliders.
@@ -248,6 +260,11 @@ impl Taught {
     /// Whether the current beat has a run to watch.
     pub(crate) fn moves(&self) -> bool {
         self.shown().is_some_and(|beat| beat.from < beat.until)
+    }
+
+    /// Whether playback has not reached its stop at the moment `now`.
+    pub(crate) fn runs_on_at(&self, now: Instant) -> bool {
+        now < self.stop
     }
 
     /// Whether the picture has logs. Lessons about elections need none, because no log gets an entry.
@@ -402,7 +419,7 @@ impl Taught {
 
     /// Returns the number of the lesson, from 1. 0 outside of the course.
     pub(crate) fn number(&self) -> u32 {
-        self.course().and_then(|name| name.split('-').next()?.parse().ok()).unwrap_or(0)
+        self.course().and_then(number_of).unwrap_or(0)
     }
 
     /// Returns the station of the course that this lesson is, or belongs to.
@@ -438,24 +455,19 @@ impl Place {
     /// Whether the page shows the logs.
     pub(crate) fn has_logs(&self) -> bool {
         match self.learning().map(Rc::as_ref) {
-            None => self.task().is_none_or(|task| !task.ends_lesson() || task.controls().contains(&Control::Write)),
+            None | Some(Learning::Attack(_)) => true,
+            Some(Learning::Task { task, .. }) => task.controls().contains(&Control::Write),
             Some(Learning::Loading) => false,
-            Some(Learning::Attack(_)) => true,
             Some(Learning::Lesson(taught)) => taught.has_logs(),
         }
     }
 
-    /// Returns the challenge of the tour, if the page shows one.
-    pub(crate) fn challenge(&self) -> Option<Task> {
-        self.lesson()?.challenge
-    }
-
     /// Returns the moment at which playback stops by itself.
     pub(crate) fn next_stop(&self) -> Option<Instant> {
-        match self.learning().map(Rc::as_ref)? {
-            Learning::Lesson(taught) => taught.challenge.is_none().then_some(taught.stop),
-            Learning::Attack(attack) => attack.ends(),
-            Learning::Loading => None,
+        match self.activity() {
+            Activity::Watching(taught) => Some(taught.stop),
+            Activity::Attacking(attack) => attack.ends(),
+            Activity::Exploring | Activity::Waiting | Activity::Playing(_) => None,
         }
     }
 

@@ -47,7 +47,9 @@ pub(super) const NEVER: Duration = Duration::from_secs(10);
 pub(super) enum Text {
     /// The story of the run, which changes with the run.
     Headline,
-    /// The text of a lesson or a task, which stays.
+    /// The same story below the goal of a task or an attack. The learner can't choose a speed there.
+    BelowGoal,
+    /// The text of a lesson, which stays.
     Caption,
 }
 
@@ -154,7 +156,7 @@ impl Pace {
         // Speeds are in simulated seconds per real second. The slowest traffic of both compared clusters decides.
         let has_read = match text {
             Text::Caption => self.caption.is_due(now, self.since_action),
-            Text::Headline => self.has_read(run),
+            Text::Headline | Text::BelowGoal => self.has_read(run),
         };
         let mut slowest: Option<f64> = None;
         for traffic in Traffic::ALL {

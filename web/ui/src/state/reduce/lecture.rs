@@ -8,7 +8,7 @@ use crate::state::address::Asked;
 use crate::state::learn::attack::AttackAction;
 use crate::state::learn::lecture::editor::Edit;
 use crate::state::learn::lecture::{Bookmark, Content, FetchPurpose, LecturePosition, Left, Own, Part, Spot};
-use crate::state::learn::lesson::{Learning, Turn};
+use crate::state::learn::lesson::{Learning, Taught, Turn};
 use crate::state::learn::practice;
 use crate::state::learn::practice::{PracticeAction, Scope, Verdict};
 use crate::state::{
@@ -61,18 +61,21 @@ impl State {
         if let Some(step) = self.step_out_of_part(&action) {
             return self.reduce_lecture(step);
         }
-        self.apply_and_keep_answer(&seat, action);
+
+        // In a lecture, only an answer or the presenter's key leads on from a question.
+        let is_next = action == PlaceAction::Learn(Turn::Next).into();
+        if !(is_next && self.place.lesson().is_some_and(Taught::asks_in_lecture)) {
+            self.apply_and_keep_answer(&seat, action);
+        }
     }
 
     /// Returns the step of the lecture, if `action` would leave the displayed part.
     fn step_out_of_part(&self, action: &Action) -> Option<LectureAction> {
         match action {
-            Action::Place(
-                PlaceAction::Learn(Turn::Next | Turn::NextLesson) | PlaceAction::Attack(AttackAction::Next),
-            )
-            | Action::Practice(PracticeAction::Next) => self.is_part_finished().then_some(LectureAction::Next),
+            Action::Place(PlaceAction::Learn(Turn::Next) | PlaceAction::Attack(AttackAction::Next))
+            | Action::Practice(PracticeAction::Next) => self.steps_of_part().is_last.then_some(LectureAction::Next),
             Action::Place(PlaceAction::Learn(Turn::Back)) | Action::Practice(PracticeAction::Back) => {
-                self.is_part_at_start().then_some(LectureAction::Back)
+                self.steps_of_part().is_first.then_some(LectureAction::Back)
             }
             _ => None,
         }

@@ -10,12 +10,9 @@ use raftarium_sim::whiteboard::Board;
 use raftarium_sim::{Record, RecordId, RequestStatus, Shared, Timeline, TraceEvent};
 
 use crate::facts::names;
-use crate::facts::tasks::Task;
 use crate::state::learn::lesson::{Effect, Learning, Taught, Turn};
 use crate::state::pace::caption::Caption;
-use crate::state::{
-    About, Action, Extras, Opened, PanelAction, Place, RunAction, Selection, Shelf, State, Table, Wanted,
-};
+use crate::state::{About, Action, Extras, Opened, PanelAction, Place, PlaybackAction, State, Table};
 
 /// The simulated time for which a settled cluster keeps running after its beat. That takes a minute.
 const RUNNING_ON: Duration = Duration::from_secs(3);
@@ -51,21 +48,28 @@ impl State {
     }
 
     pub(crate) fn turn(&mut self, turn: Turn) {
-        let taught = self.place.lesson().cloned();
-        match (turn, &taught) {
-            (Turn::Lab, _) => self.leave_course(taught.as_ref()),
-            (Turn::Task, Some(taught)) => self.begin_task(taught.number()),
-            (_, Some(taught)) => self.carry_out(taught.turn(turn, &self.run.view, &self.visitor.progress)),
-            (Turn::Next, None) => self.opening.wanted = Some(Rc::new(Wanted::new(Shelf::Lessons, "1"))),
+        match (turn, self.place.learning().cloned().as_deref()) {
+            (Turn::Lab, Some(learning)) => self.leave_course(learning),
+            (_, Some(Learning::Lesson(taught))) => {
+                self.carry_out(taught.turn(turn, &self.run.view, &self.visitor.progress));
+            }
+            (_, Some(Learning::Task { task, .. })) => self.turn_in_task(*task, turn),
             (Turn::Return, None) => self.return_to_lesson(),
-            (_, None) => {}
+            _ => {}
         }
     }
 
-    /// Handles a click on an object in a lesson.
-    pub(crate) fn pick(&mut self, object: Selection) {
-        let Some(taught) = self.place.lesson() else { return };
-        self.carry_out(taught.pick(object, &self.run.view, &self.visitor.progress));
+    /// Handles an action on the picture or the time of a beat. A click on an object gives an answer, or opens a card.
+    pub(super) fn act_in_lesson(&mut self, action: Action) {
+        let Some(taught) = &self.place.lesson().cloned() else { return };
+        match action {
+            Action::Panel(PanelAction::Select(object)) => {
+                self.carry_out(taught.pick(object, &self.run.view, &self.visitor.progress));
+            }
+            Action::Playback(PlaybackAction::PauseAt(at)) => self.drag_beat(taught, at),
+            Action::Playback(PlaybackAction::PlayOrPause) => self.play_or_pause_beat(taught),
+            _ => {}
+        }
     }
 
     fn carry_out(&mut self, effect: Option<Effect>) {
@@ -80,6 +84,7 @@ impl State {
             Effect::Stay(next) => self.place = Place::learn(Learning::Lesson(next)),
             Effect::Open(next) => self.open_beat(next),
             Effect::Fetch(wanted) => super::questions::leave_story(self, wanted),
+            Effect::GoTo(station) => self.go_to_station(station),
         }
     }
 
@@ -119,9 +124,8 @@ impl State {
     }
 
     /// Shows a moment of the current beat.
-    pub(super) fn drag_beat(&mut self, at: Instant) {
-        let beat = self.place.lesson().filter(|taught| taught.challenge.is_none()).and_then(Taught::shown);
-        let Some(at) = beat.map(|beat| at.clamp(beat.from, beat.until)) else { return };
+    fn drag_beat(&mut self, taught: &Taught, at: Instant) {
+        let Some(at) = taught.shown().map(|beat| at.clamp(beat.from, beat.until)) else { return };
 
         self.playback.playing = false;
         self.playback.pace.attend();
@@ -129,41 +133,12 @@ impl State {
     }
 
     /// Pauses the current beat, or plays the rest of it. A beat that has ended begins again.
-    pub(super) fn play_or_pause_beat(&mut self) {
-        let Some(taught) = self.place.lesson() else { return };
-        if self.playback.playing || taught.challenge.is_some() || self.playback.now < taught.stop {
+    fn play_or_pause_beat(&mut self, taught: &Taught) {
+        if self.playback.playing || taught.runs_on_at(self.playback.now) {
             self.playback.playing = !self.playback.playing;
-        } else if let Some(from) = taught.shown().map(|beat| beat.from) {
-            self.drag_beat(from);
+        } else {
+            self.drag_beat(taught, Instant::ZERO);
             self.playback.playing = true;
-        }
-    }
-
-    /// Lets the reader act on the cluster of a challenge. An impossible action does nothing, because its notice would
-    /// be in English, and in words that the tour has not explained.
-    pub(super) fn act_in_challenge(&mut self, challenge: Task, action: Action) {
-        let action = match (action, challenge.click()) {
-            (Action::Run(action), _) => action,
-            (Action::Panel(PanelAction::Select(Selection::Server(server))), Some(click)) => {
-                RunAction::Do(click.command(server, &self.run.view))
-            }
-            _ => return,
-        };
-
-        self.playback.is_held = false;
-        self.reduce_run(action);
-        self.notice = None;
-    }
-
-    /// Notes the reader's progress in a challenge.
-    pub(super) fn follow_challenge(&mut self) {
-        let Some(taught) = self.place.lesson() else { return };
-        let challenge = taught.challenge.map(|challenge| challenge.after(&self.run.view));
-        if challenge != taught.challenge {
-            let mut taught = taught.clone();
-            taught.challenge = challenge;
-            self.place = Place::learn(Learning::Lesson(taught));
-            self.panel_version = self.version;
         }
     }
 }

@@ -8,6 +8,7 @@ mod actions;
 mod attack;
 mod comparison;
 mod course;
+mod leaving;
 mod lecture;
 mod lesson;
 mod opening;
@@ -25,7 +26,7 @@ use raftarium_sim::World;
 use yew::Reducible;
 
 use crate::state::headline::Headline;
-use crate::state::{About, Action, PanelAction, PlaybackAction, State, recorded, set_latest};
+use crate::state::{About, Action, Activity, PanelAction, PlaybackAction, State, recorded, set_latest};
 
 /// Panels follow an action at once, and playback at this interval of real time. People read no faster, and a shorter
 /// interval would cost frames.
@@ -55,8 +56,7 @@ impl Reducible for State {
             state.release_address(&self);
             state.notice_move(&self);
         }
-        state.place.set_task(state.place.task().map(|task| task.after(&state.run.view)));
-        state.follow_challenge();
+        state.follow_task();
 
         // The ring shows a win or a commit at once, and the panels must not contradict it. A new sentence never waits.
         // Under load, every other update of the marks and the meter does.
@@ -101,29 +101,23 @@ impl State {
             // Most movements of the pointer stay on the same object.
             Action::Panel(PanelAction::Point(pointed)) => *pointed == self.panels.pointed,
             Action::Playback(PlaybackAction::Frame(_)) => self.panels.is_covered(),
-            // In a lesson, a click gives an answer or opens a card.
-            Action::Panel(PanelAction::Select(_)) => false,
-            Action::Run(_) if self.place.challenge().is_some() => false,
-            action => self.place.is_learn() && self.place.attack().is_none() && !self.fits_place(action),
+            _ => false,
         }
     }
 
-    /// Whether a lesson or an attack takes the action as the lab does. Only a beat can be paused and dragged.
-    fn fits_place(&self, action: &Action) -> bool {
-        let moves_in_time =
-            matches!(action, Action::Playback(PlaybackAction::PauseAt(_) | PlaybackAction::PlayOrPause));
-        action.fits_lessons() || moves_in_time && self.place.lesson().is_some()
-    }
-
+    /// Gives an action the meaning that it has in the open place.
     pub(in crate::state) fn apply(&mut self, action: Action) {
-        if self.place.is_learn() && !self.fits_place(&action) {
-            return match (action, self.place.challenge()) {
-                (action, Some(challenge)) => self.act_in_challenge(challenge, action),
-                (Action::Panel(PanelAction::Select(object)), _) if self.place.attack().is_none() => self.pick(object),
-                (action, _) => self.act_in_attack(action),
-            };
+        match self.place.activity() {
+            Activity::Exploring => self.apply_to_part(action),
+            _ if action.is_same_everywhere() => self.apply_to_part(action),
+            Activity::Waiting => {}
+            Activity::Watching(_) => self.act_in_lesson(action),
+            Activity::Playing(task) => self.act_in_task(task, action),
+            Activity::Attacking(_) => self.act_in_attack(action),
         }
-        let Some(action) = self.meaning_in_task(action) else { return };
+    }
+
+    fn apply_to_part(&mut self, action: Action) {
         if action.needs_simulation() && self.run.with_world(World::is_recorded) {
             return self.complain(About::Command, recorded::UNCHANGED.to_owned());
         }

@@ -16,7 +16,7 @@ impl State {
             PlaceAction::Attack(action) => self.reduce_attack(action),
             PlaceAction::GoTo(station) => self.go_to_station(station),
             PlaceAction::ShowPage(page) => self.show_page(page),
-            PlaceAction::CloseTask => self.place.set_task(None),
+            PlaceAction::CloseTask => _ = self.place.lab_mut().and_then(|lab| lab.task.take()),
             PlaceAction::SetNote(text) => self.place.set_note(note_of(&text)),
         }
     }

@@ -11,7 +11,7 @@ use crate::browser::shape::shape;
 use crate::state::headline::new_part;
 use crate::state::news::{Sentence, Weight, is_step};
 use crate::state::pace::Text;
-use crate::state::{About, News, PlaybackAction, RunAction, Selection, State, last_run};
+use crate::state::{About, Activity, News, PlaybackAction, RunAction, Selection, State, last_run};
 use crate::widgets::sentence;
 
 impl State {
@@ -20,8 +20,6 @@ impl State {
             // The browser had already scheduled this frame when playback stopped.
             PlaybackAction::Frame(_) if !self.playback.playing => return,
             PlaybackAction::Frame(real) => return self.play_frame(*real),
-            PlaybackAction::PauseAt(at) if self.place.is_learn() => return self.drag_beat(*at),
-            PlaybackAction::PlayOrPause if self.place.is_learn() => return self.play_or_pause_beat(),
             PlaybackAction::ToParting => return self.go_to_parting(),
             PlaybackAction::StepForward | PlaybackAction::JumpForward => self.leave_undone(),
             _ => {}
@@ -41,7 +39,11 @@ impl State {
         let before = Rc::clone(&self.run.view);
 
         self.playback.pace.follow(self.panels.side);
-        let text = if self.has_simple_picture() { Text::Caption } else { Text::Headline };
+        let text = match self.place.activity() {
+            Activity::Exploring => Text::Headline,
+            Activity::Playing(_) | Activity::Attacking(_) => Text::BelowGoal,
+            Activity::Waiting | Activity::Watching(_) => Text::Caption,
+        };
         let step = self.frame_of_attack(real).unwrap_or_else(|| self.playback.frame(&self.run, text, real));
         self.go_on(stop.map_or(step, |stop| step.min(stop.since(self.playback.now))));
         self.panels_age += real.min(super::FRAME_AGE_MAX);

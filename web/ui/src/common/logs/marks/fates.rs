@@ -9,6 +9,7 @@ use raftarium_sim::core::{EntryId, LogIndex};
 use raftarium_sim::outlook::Fate;
 
 use super::{holds, is_leader};
+use crate::common::staging::{Audience, Staging};
 use crate::state::State;
 
 /// The uncommitted entries whose fate is worth a question. Each list begins with its last entry.
@@ -38,7 +39,7 @@ impl Candidates {
         let Some(newest) = newest else { return Self::default() };
 
         // A lesson asks its readers for the fate of an entry.
-        if state.place.is_learn() {
+        if Staging::of(state).audience != Audience::Lab {
             return Self::default();
         }
 

@@ -5,7 +5,8 @@ use std::ops::Range;
 use raftarium_sim::core::{EntryId, Event, NodeId};
 use raftarium_sim::{Record, TraceEvent};
 
-use crate::common::cluster::{beginning_of_beat, recent_moments};
+use crate::common::cluster::recent_moments;
+use crate::common::staging::Staging;
 use crate::facts::names;
 use crate::picture::ring::moment::{Feat, LASTS};
 use crate::state::State;
@@ -39,7 +40,7 @@ struct Commit {
 pub(crate) fn just_committed(state: &State) -> Range<u64> {
     let (stored, happened, now) = (state.run.all_records(), state.run.record_count() as u64, state.playback.now);
     let records = &stored[..stored.partition_point(|record| record.id.0 < happened)];
-    let begins = beginning_of_beat(state);
+    let begins = Staging::of(state).beat.map(|beat| beat.from);
     let is_earlier = |record: &Record| now.since(record.at) >= LASTS || Some(record.at) <= begins;
     let (earlier, recent) = records.split_at(records.partition_point(is_earlier));
     let Some(newest) = recent.iter().filter_map(commit).map(|commit| commit.through.index.0).max() else { return 0..0 };

@@ -203,7 +203,7 @@ fn assert_presenter_reaches_every_part(first: Bookmark) {
     let count = first.seat.lecture().parts.len();
 
     let forward = |state: &State| match state.place.lesson() {
-        _ if state.is_part_finished() => LectureAction::Next.into(),
+        _ if state.steps_of_part().is_last => LectureAction::Next.into(),
         Some(taught) => turn(taught.presented()),
         None if state.place.attack().is_some() => PlaceAction::Attack(AttackAction::Next).into(),
         None => PracticeAction::Next.into(),
@@ -237,7 +237,7 @@ fn each_part_is_a_stop_and_a_detour_leads_back() {
     assert_eq!(back.whiteboard().map(|editor| &editor.draft), first.whiteboard().map(|editor| &editor.draft));
 
     let at_end = act(second, LectureAction::Back);
-    assert!(at_end.is_part_finished() && !at_end.is_part_at_start());
+    assert!(at_end.steps_of_part().is_last && !at_end.steps_of_part().is_first);
 
     let away = act(Rc::clone(&at_end), PlaceAction::ShowPage(Some(Page::Map)));
     let Some(Left::Lecture(bookmark)) = away.lectures.left.clone() else { panic!("no way back") };
@@ -345,7 +345,7 @@ fn back_opens_the_end_of_a_skipped_tour_without_finishing_it() {
     let skipped = act(tour, LectureAction::Next);
 
     let back = act(Rc::clone(&skipped), LectureAction::Back);
-    assert!(back.place.tour().is_some() && back.is_part_finished());
+    assert!(back.place.tour().is_some() && back.steps_of_part().is_last);
     assert!(back.link(None).is_ok_and(|link| link.ends_with("&part=1&screen=rules")));
     assert_eq!(back.visitor.progress, skipped.visitor.progress);
 }

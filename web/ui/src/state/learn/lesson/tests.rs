@@ -168,7 +168,7 @@ fn a_question_that_counts_hides_its_answer_and_a_revealed_one_is_wrong() {
         files(Shelf::Lessons).into_iter().find(|(name, _)| name.starts_with("13-")).expect("an exercise");
     for place in [Some((Shelf::Lessons, name)), None] {
         let asked = open_at(&text, place);
-        assert!(asked.place.is_examining());
+        assert!(asked.place.lesson().is_some_and(Taught::is_test));
 
         let revealed = after(asked, [Turn::Reveal]);
         assert!(matches!(&revealed.place.given()[..], [Given { is_right: false, .. }]));
@@ -263,16 +263,16 @@ fn a_lesson_is_finished_without_going_deeper() {
     assert!(taught(&start).beat == 0 && !start.visitor.progress.has_lesson(4));
 
     let end = after(start, [Turn::Answer(1)]);
-    assert!(end.visitor.progress.has_lesson(4) && end.is_part_finished() && taught(&end).offers_deeper());
+    assert!(end.visitor.progress.has_lesson(4) && end.steps_of_part().is_last && taught(&end).offers_deeper());
     assert_eq!(taught(&open(SCENES, 99)).beat, taught(&end).beat);
-    assert!(after(Rc::clone(&end), [Turn::Next]).opening.wanted.is_some());
+    assert!(after(Rc::clone(&end), [Turn::Next]).place.task().is_some());
 
     let deeper = after(Rc::clone(&end), [Turn::Deeper]);
-    assert!(!deeper.is_part_finished());
+    assert!(!deeper.steps_of_part().is_last);
     assert_eq!([&end, &deeper].map(|state| taught(state).visible_len()), [2, 4]);
 
     let last = after(deeper, [Turn::Answer(1)]);
-    assert!(last.is_part_finished() && !taught(&last).offers_deeper());
+    assert!(last.steps_of_part().is_last && !taught(&last).offers_deeper());
     assert_eq!(last.place.given(), [Given { question: "A leader?".into(), answer: "No".into(), is_right: true }]);
 }
 
@@ -339,8 +339,8 @@ fn a_new_link_and_a_new_saved_place_open_their_own_beat() {
 
 #[test]
 fn a_task_keeps_the_simple_picture_until_the_student_asks_for_the_lab() {
-    let task = after(opened(99), [Turn::Task]);
-    assert!(task.has_simple_picture());
+    let task = after(opened(99), [Turn::Next]);
+    assert!(task.place.is_learn());
 
     let click = || PanelAction::Select(Selection::Server(NodeId(2))).into();
     let crashed = task.reduce(click());
@@ -348,7 +348,7 @@ fn a_task_keeps_the_simple_picture_until_the_student_asks_for_the_lab() {
     assert!(Rc::clone(&crashed).reduce(click()).run.view.servers[1].role.is_some());
 
     let lab = crate::fixture::after(Rc::clone(&crashed), crashed.steps_to_lab());
-    assert!(!lab.has_simple_picture() && lab.run.view.hash == crashed.run.view.hash);
+    assert!(!lab.place.is_learn() && lab.run.view.hash == crashed.run.view.hash);
 }
 
 #[test]

@@ -5,9 +5,10 @@
 use raftarium_sim::View;
 use raftarium_sim::core::NodeId;
 
-use crate::facts::progress::{EXAM, Progress};
+use crate::facts::path::Station;
+use crate::facts::progress::Progress;
 use crate::state::learn::lesson::{Taught, Turn};
-use crate::state::{Selection, Shelf, Wanted};
+use crate::state::{Selection, Wanted};
 
 /// The consequence of a turn.
 pub(in crate::state) enum Effect {
@@ -15,8 +16,10 @@ pub(in crate::state) enum Effect {
     Stay(Taught),
     /// A beat plays from its beginning.
     Open(Taught),
-    /// Another lesson or an attack follows.
+    /// Another file of the same list follows.
     Fetch(Wanted),
+    /// Another station of the course follows.
+    GoTo(Station),
 }
 
 impl Taught {
@@ -35,14 +38,17 @@ impl Taught {
                 let answered = self.answered(self.choice(|choice| choice.right)?)?;
                 Some(Effect::Open(answered.revealed_after(self)))
             }
+            Turn::Next if self.question().is_some() => self.pass_question(view),
             Turn::Next => self.forward(progress),
-            Turn::NextLesson => self.neighbour(1).map(Effect::Fetch),
-            Turn::Back if self.begins() => self.neighbour(-1).map(Effect::Fetch),
+            Turn::Back if self.begins() => match self.station() {
+                Some(Station::Lesson(number)) => Some(Effect::GoTo(Station::Attack(number))),
+                _ => self.neighbour(-1).map(Effect::Fetch),
+            },
             Turn::Back => Some(Effect::Open(self.back())),
             Turn::Again => Some(Effect::Open(Self { marks: Vec::new(), ..self.clone() })),
             Turn::NextMessage => self.pick(Selection::Packet(self.next_message(view)?), view, progress),
             Turn::CloseCard => self.pick(Selection::Nothing, view, progress),
-            Turn::Deeper | Turn::Task | Turn::Lab | Turn::Return => None,
+            Turn::Deeper | Turn::Lab | Turn::Return => None,
         }
     }
 
@@ -64,24 +70,44 @@ impl Taught {
         Some(Effect::Stay(Self { card, ..self.clone() }))
     }
 
-    /// Goes on. In a lesson, a question needs its answer first, but the tour always continues.
+    /// Goes on for a learner who hasn't answered. Only a question whose answer counts stays where it is.
+    fn pass_question(&self, view: &View) -> Option<Effect> {
+        if self.is_test() {
+            return None;
+        }
+        if self.group_size().is_some() {
+            return Some(self.show_groups(view));
+        }
+
+        // A move has a single answer, and a free choice has no right one. Neither has anything to reveal.
+        let answered = match self.choice(|choice| choice.right).filter(|_| self.has_choice()) {
+            Some(right) => self.answered(right)?.revealed_after(self),
+            None => self.answered(0)?,
+        };
+        Some(Effect::Open(answered))
+    }
+
+    /// Completes the groups that the learner should mark. The tour has a screen of its own for them.
+    fn show_groups(&self, view: &View) -> Effect {
+        if self.guide.is_some() {
+            return Effect::Open(self.at(self.beat + 1));
+        }
+
+        let mut shown = self.clone();
+        while let Some(marked) = shown.server_to_mark(Turn::Reveal, view).and_then(|server| shown.marked(server)) {
+            shown = marked;
+        }
+        Effect::Stay(shown)
+    }
+
+    /// Goes on from a beat without an open question.
     fn forward(&self, progress: &Progress) -> Option<Effect> {
-        // A question with a single answer only asks the student to act.
-        if self.question().is_some_and(|question| question.choices.len() == 1) {
-            return Some(Effect::Open(self.answered(0)?));
-        }
-        if self.guide.is_some() && self.has_choice() {
-            let right = self.choice(|choice| choice.right);
-            let answered = self.answered(right.unwrap_or(0))?;
-            return Some(Effect::Open(if right.is_some() { answered.revealed_after(self) } else { answered }));
-        }
+        // The next screen of the tour explains the reader's own groups.
         if self.guide.is_some() && self.group_size().is_some() {
-            // The next screen explains the reader's own groups, if they are complete.
-            let marks = if self.question().is_none() { self.marks.clone() } else { Vec::new() };
-            return Some(Effect::Open(Self { marks, ..self.at(self.beat + 1) }));
+            return Some(Effect::Open(Self { marks: self.marks.clone(), ..self.at(self.beat + 1) }));
         }
         if self.ends() {
-            return self.attack_after(progress).or_else(|| self.neighbour(1)).map(Effect::Fetch);
+            return self.following(progress).map(Effect::GoTo).or_else(|| self.neighbour(1).map(Effect::Fetch));
         }
 
         self.next().map(Effect::Open)
@@ -119,11 +145,9 @@ impl Taught {
         self.choice(|choice| Self::server_of(choice) == Some(server))
     }
 
-    /// Returns the attack that belongs to the end of the lesson, if the student has not solved it yet.
-    pub(crate) fn attack_after(&self, progress: &Progress) -> Option<Wanted> {
-        let number = self.number();
-        let is_open = self.ends() && (1..EXAM).contains(&number) && !progress.has_attack(number);
-        is_open.then(|| Wanted::new(Shelf::Attacks, number.to_string()))
+    /// Returns the station after the end of the tour or of a lesson. `None` for an exercise, and outside of the course.
+    pub(crate) fn following(&self, progress: &Progress) -> Option<Station> {
+        self.station().filter(|station| *station != Station::Exam).map(|station| station.following(progress))
     }
 
     /// Returns the next lesson of the same list, or the previous lesson. A previous scenario opens at its end.

@@ -34,7 +34,7 @@ fn play(state: Rc<State>, action: Action, tenths: u64) -> Rc<State> {
 }
 
 fn is_done(state: &State) -> bool {
-    state.place.challenge().is_some_and(Task::is_done)
+    state.place.task().is_some_and(Task::is_done)
 }
 
 fn screen_of(state: &State) -> &str {
@@ -46,7 +46,9 @@ fn the_hint_of_each_challenge_solves_it_and_again_resets_it() {
     let solutions = [
         ("your-crashes", vec![click(5), write(1), click(4), write(1), click(3), write(1)]),
         ("your-candidate", vec![click(4)]),
-        ("your-faults", vec![write(1), click(1), click(1)]),
+        // S2 wins, and S4 has caught up before it runs.
+        ("your-candidate", vec![click(2), click(4)]),
+        ("your-faults", vec![click(1)]),
     ];
     for (screen, moves) in solutions {
         let mut state = open(screen);
@@ -98,7 +100,7 @@ fn random_play_never_blocks_the_tour_or_changes_a_later_screen(part: Part) {
             let action = random_action(&mut random, &state);
             state = play(state, action, random.below(40));
             let view = &state.run.view;
-            assert!(screen_of(&state) == screen && state.notice.is_none() && view.violations.is_empty(), "seed {seed}");
+            assert!(screen_of(&state) == screen && view.violations.is_empty(), "seed {seed}");
         }
 
         let turn = random.choose(&[Turn::Next, Turn::Back]);

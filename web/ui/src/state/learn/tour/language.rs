@@ -83,7 +83,7 @@ impl Language {
     }
 
     /// Whether the language suits a reader who asks for this tag.
-    pub(super) fn suits(&self, tag: &str) -> bool {
+    pub(crate) fn suits(&self, tag: &str) -> bool {
         let primary = tag.split_once('-').map_or(tag, |(primary, _)| primary);
         self.identity
             .browsers

@@ -185,7 +185,7 @@ fn the_reader_acts_or_predicts_in_every_chapter_and_each_later_one_ends_with_a_c
     for Chapter { name, beats } in &tour.chapters()[1..] {
         let last = tour.taught.at(beats.end.min(tour.taught.len() - 1) - 1);
         assert!(
-            after(Rc::clone(&state), [OpenAction::OpenTour(Box::new(last)).into()]).place.challenge().is_some(),
+            after(Rc::clone(&state), [OpenAction::OpenTour(Box::new(last)).into()]).place.task().is_some(),
             "{name}"
         );
     }
@@ -199,7 +199,7 @@ fn next_alone_reaches_the_end_and_back_retraces_every_screen() {
         seen.push(state.link(None));
         state = turned(state, Turn::Next);
     }
-    assert!(state.is_part_finished() && state.visitor.progress.has(TOUR));
+    assert!(state.steps_of_part().is_last && state.visitor.progress.has(TOUR));
     assert_eq!(state.visitor.progress.place, None, "a finished tour is no place to continue");
 
     for link in seen.into_iter().rev() {

@@ -4,16 +4,15 @@ use raftarium_sim::levels::entry_at;
 use raftarium_sim::{Answer, Request, RequestStatus, View};
 use yew::prelude::*;
 
-use crate::facts::tasks::Control;
-use crate::state::learn::tour::Tour;
+use crate::facts::tasks::{Control, Task};
+use crate::state::learn::tour::Language;
 
 /// Lists each write that was answered "saved". `None` unless the reader has all faults at hand.
-pub(super) fn receipts(tour: Tour<'_>, view: &View) -> Option<Html> {
-    if !tour.challenge()?.controls().contains(&Control::Split) {
+pub(super) fn receipts(language: &Language, task: Task, view: &View) -> Option<Html> {
+    if !task.controls().contains(&Control::Split) {
         return None;
     }
 
-    let language = tour.language();
     let receipt = |request: &Request| {
         let (key, mark) = if is_kept(request, view)? { ("kept", "✓") } else { ("gone", "✗") };
         let write = request.op.to_string();

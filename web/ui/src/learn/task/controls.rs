@@ -4,18 +4,18 @@ use raftarium_sim::core::{Change, Transition};
 use raftarium_sim::{Command, Op, ReadBy, Request, RequestStatus, View};
 use yew::prelude::*;
 
-use super::wording::Wording;
 use crate::common::moves;
 use crate::facts::names::leader;
 use crate::facts::repairs::repairs;
 use crate::facts::tasks::{Control, Task};
+use crate::learn::wording::Wording;
 use crate::state::{Action, Dispatch, RunAction, State, latest};
 
 /// The task about membership asks for this many members, and has no button that adds a server.
 const MEMBERS_MIN: usize = 4;
 
-/// Returns the buttons. They keep their places, and a button without a purpose is unavailable.
-pub(super) fn controls(dispatch: &Dispatch, state: &State, task: Task) -> Html {
+/// Returns the buttons, followed by the button for the `hint`. They keep their places, and a button without a purpose is unavailable.
+pub(super) fn controls(dispatch: &Dispatch, state: &State, task: Task, hint: Option<Html>) -> Html {
     let wording = Wording::of(state);
     let button = |&control: &Control| {
         let dispatch = dispatch.clone();
@@ -30,10 +30,11 @@ pub(super) fn controls(dispatch: &Dispatch, state: &State, task: Task) -> Html {
     };
 
     // In the task of a lesson, the student can always draw a line through the network.
-    let heal = state.lesson_task().map(|_| &Control::Heal);
+    let heal = task.lesson().map(|_| &Control::Heal);
     html! {
         <div class="choices" role="group" aria-label={wording.page("controls", "Controls").to_owned()}>
             { for task.controls().iter().chain(heal).map(button) }
+            { hint }
         </div>
     }
 }
@@ -96,13 +97,13 @@ fn remove_follower(view: &View) -> Option<Action> {
 
 #[cfg(test)]
 mod tests {
-    use std::rc::Rc;
-
     use raftarium_sim::core::NodeId;
 
     use super::*;
+    use crate::facts::path::Station;
     use crate::facts::tasks::Click;
-    use crate::fixture::{after, at, start};
+    use crate::fixture::{after, start};
+    use crate::state::{PlaceAction, PlaybackAction};
 
     type Press = fn(&View) -> Option<Action>;
 
@@ -118,14 +119,13 @@ mod tests {
             (9, &[remove_follower, remove_follower, WRITE]),
         ];
         for (number, presses) in solutions {
-            let mut state = State::clone(&after(start(), [at(500)]));
-            state.place.set_task(Some(Task::new(number, &state.run.view)));
-            let (mut state, mut refusals) = (Rc::new(state), 0);
+            let mut state = after(start(), [PlaceAction::GoTo(Station::Task(number)).into()]);
+            let mut refusals = 0;
 
-            for (begins, press) in (500..).step_by(200).zip(presses) {
+            for press in presses {
                 let action = press(&state.run.view);
                 refusals += usize::from(action.is_none());
-                state = after(after(state, action), (1..=20).map(|tick| at(begins + tick * 10)));
+                state = after(after(state, action), vec![PlaybackAction::Frame(100_000).into(); 100]);
             }
             assert!(state.place.task().is_some_and(Task::is_done) && refusals == 1, "task {number}");
         }

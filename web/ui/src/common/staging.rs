@@ -1,0 +1,124 @@
+//! What the ring and the logs must know of the open place.
+//!
+//! The lab, the tour, the lessons, the tasks and the attacks share these two pictures. The pictures never ask which place is open.
+//! They get a [`Staging`], which this file fills for each place.
+
+use raftarium_sim::View;
+use raftarium_sim::core::{NodeId, Term};
+use raftarium_sim::gallery::Beat;
+
+use crate::facts::tasks::Task;
+use crate::picture::primer::Primer;
+use crate::picture::ring::region::Marked;
+use crate::picture::words::Word;
+use crate::state::State;
+use crate::state::learn::lesson::{Learning, Taught};
+use crate::state::learn::tour::Tour;
+
+/// The way in which the pictures show a place. The default is the lab's way.
+#[derive(Default)]
+pub(crate) struct Staging<'a> {
+    pub(crate) audience: Audience,
+    /// The words of the pictures, and the concepts that they may show.
+    pub(crate) primer: Primer,
+    /// The displayed beat. Earlier events belong to earlier beats.
+    pub(crate) beat: Option<&'a Beat>,
+    /// Whether a question waits whose answer counts. The pictures must not give it away.
+    pub(crate) is_test: bool,
+    /// Whether the ring must not tell which side of a partition has the majority.
+    pub(crate) hides_majority: bool,
+    /// Whether a line through the ring does nothing.
+    pub(crate) ignores_lines: bool,
+    /// The servers on which a click answers the question, or does a part of the task.
+    pub(crate) invited: Vec<NodeId>,
+    /// The two groups of a question for marks.
+    pub(crate) marked: Vec<Marked>,
+}
+
+/// The people for whom the pictures are drawn. They decide how much detail there is.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Audience {
+    #[default]
+    Lab,
+    Tour,
+    /// A lesson, its task, or an attack.
+    Course,
+    /// An exercise of the exam or of a teacher, which needs the whole logs in sight.
+    Exercise,
+}
+
+impl<'a> Staging<'a> {
+    pub(crate) fn of(state: &'a State) -> Self {
+        let (view, course) = (&state.run.view, Self { audience: Audience::Course, ..Self::default() });
+        match state.place.learning().map(|learning| &**learning) {
+            None => Self::default(),
+            Some(Learning::Loading | Learning::Attack(_)) => course,
+            Some(Learning::Task { task, .. }) => Self { invited: invited_by_task(*task, view), ..course },
+            Some(Learning::Lesson(taught)) => match taught.tour() {
+                Some(tour) => Self::of_tour(tour, view),
+                None => Self::of_lesson(taught, view),
+            },
+        }
+    }
+
+    fn of_lesson(taught: &'a Taught, view: &View) -> Self {
+        Self {
+            audience: if taught.is_exercise() { Audience::Exercise } else { Audience::Course },
+            beat: taught.shown(),
+            is_test: taught.is_test(),
+            hides_majority: asks_later(taught),
+            invited: invited_by_question(taught, view),
+            marked: marked(taught, ["first group", "second group"].map(str::to_owned)),
+            ..Self::default()
+        }
+    }
+
+    fn of_tour(tour: Tour<'a>, view: &View) -> Self {
+        let (lesson, primer) = (Self::of_lesson(tour.taught, view), tour.primer());
+        Self {
+            audience: Audience::Tour,
+            ignores_lines: tour.challenge().is_none() && primer.cut.is_none(),
+            invited: tour.challenge().map_or(lesson.invited, |challenge| invited_by_task(challenge, view)),
+            marked: marked(tour.taught, names_in_tour(tour, &primer, view)),
+            primer,
+            ..lesson
+        }
+    }
+}
+
+/// Whether the reader still has to answer a question about this run. Most are about the side with the majority.
+fn asks_later(taught: &Taught) -> bool {
+    let scene = taught.scene();
+    let mut later =
+        scene.path.beats.iter().skip(taught.beat + 1 - scene.first).filter_map(|beat| beat.question.as_ref());
+    taught.has_choice() || later.any(|question| question.choices.len() > 1 && !question.is_slider())
+}
+
+fn invited_by_task(task: Task, view: &View) -> Vec<NodeId> {
+    if task.click().is_some() { view.servers.iter().map(|server| server.id).collect() } else { Vec::new() }
+}
+
+fn invited_by_question(taught: &Taught, view: &View) -> Vec<NodeId> {
+    if taught.group_size().is_some() {
+        return view.servers.iter().filter(|server| taught.may_mark(server)).map(|server| server.id).collect();
+    }
+    taught.question().iter().flat_map(|question| &question.choices).filter_map(Taught::server_of).collect()
+}
+
+fn marked(taught: &Taught, [first_name, second_name]: [String; 2]) -> Vec<Marked> {
+    let Some(([first, second], _)) = taught.groups() else { return Vec::new() };
+    vec![
+        Marked { name: first_name, servers: first.to_vec(), colour: Term(1) },
+        Marked { name: second_name, servers: second.to_vec(), colour: Term(2) },
+    ]
+}
+
+/// Returns the names of the two marked groups in the tour, where the first group has stored the newest write.
+fn names_in_tour(tour: Tour<'_>, primer: &Primer, view: &View) -> [String; 2] {
+    let first = tour.taught.groups().map_or(&[][..], |([first, _], _)| first);
+    let holder = view.servers.iter().find(|server| first.contains(&server.id));
+    let write = holder.and_then(|server| server.log.iter().rev().find_map(|entry| entry.op.as_ref()));
+
+    let stored = write.map(|write| primer.words.fill(Word::Stored, &[("write", write)]));
+    [stored.unwrap_or_default(), primer.words.text(Word::YourVoters).to_owned()]
+}

@@ -1,0 +1,134 @@
+//! Plays the task of each lesson, as its hints say.
+
+use std::rc::Rc;
+
+use raftarium_sim::core::{Change, NodeId, Transition};
+use raftarium_sim::{ClientId, Command, Op, ReadBy};
+
+use super::*;
+use crate::facts::progress::Progress;
+use crate::fixture::{after, request, start};
+use crate::state::PlaceAction;
+
+/// Commands, and the simulated milliseconds for which the learner then watches.
+type Move = (Vec<Command>, u64);
+
+/// A task with the moves that solve it.
+struct Solution {
+    lesson: u32,
+    /// The stored progress of the learner.
+    progress: &'static str,
+    moves: Vec<Move>,
+}
+
+fn write(client: u32) -> Command {
+    request(ClientId(client), Op::Put { key: "mine".into(), value: client.to_string() })
+}
+
+fn crash(ids: &[u64]) -> Vec<Command> {
+    ids.iter().map(|id| Command::Crash { server: NodeId(*id) }).collect()
+}
+
+fn restart(ids: &[u64]) -> Vec<Command> {
+    ids.iter().map(|id| Command::Restart { server: NodeId(*id) }).collect()
+}
+
+fn solutions() -> Vec<Solution> {
+    let [one, two, five] = [1, 2, 5].map(NodeId);
+    let cut = |server| vec![Command::Partition { groups: vec![vec![server]] }];
+    let (put, heal) = (|| vec![write(1)], || vec![Command::HealAll]);
+    let read = request(ClientId(1), Op::Read { key: "mine".into(), by: ReadBy::Index });
+    let remove = Command::ChangeMembership { server: one, changes: vec![Change::Remove(two)], how: Transition::Auto };
+
+    let usual = [
+        vec![crash(&[4, 5]), put()],
+        vec![crash(&[1])],
+        vec![crash(&[2]), put(), restart(&[2])],
+        vec![crash(&[5]), put(), [restart(&[5]), vec![Command::TimeOut { server: five }]].concat()],
+        vec![cut(one), heal()],
+        vec![crash(&[3, 4, 5]), put(), crash(&[1]), restart(&[3, 4])],
+        vec![put(), crash(&[1, 2, 3, 4, 5]), restart(&[2, 3, 4])],
+        vec![put(), vec![read]],
+        vec![vec![remove], put()],
+        vec![cut(two), heal()],
+    ];
+    let after_tour = [
+        (1, vec![(crash(&[3, 4, 5]), 100), (put(), 100), (restart(&[3]), 1_000)]),
+        (2, vec![(crash(&[1, 2, 3]), 1_000), (restart(&[3]), 1_500)]),
+        (4, vec![(cut(one), 20), (put(), 1_000), (heal(), 500), (vec![write(2)], 1_000)]),
+    ];
+
+    let unhurried = |moves: Vec<Vec<Command>>| moves.into_iter().map(|commands| (commands, 1_000)).collect();
+    let usual = (1..).zip(usual).map(|(lesson, moves)| Solution { lesson, progress: "", moves: unhurried(moves) });
+    usual.chain(after_tour.map(|(lesson, moves)| Solution { lesson, progress: "tour", moves })).collect()
+}
+
+fn open(lesson: u32, progress: &str) -> Rc<State> {
+    let mut state = State::clone(&*start());
+    state.visitor.progress = Rc::new(Progress::read(progress));
+    after(Rc::new(state), [PlaceAction::GoTo(Station::Task(lesson)).into()])
+}
+
+/// Carries out the commands, and lets time pass in small steps.
+fn play(state: Rc<State>, (commands, millis): &Move) -> Rc<State> {
+    let mut state = State::clone(&after(state, commands.iter().map(|command| RunAction::Do(command.clone()).into())));
+    for _ in 0..millis / 10 {
+        state.go_on(std::time::Duration::from_millis(10));
+        state.follow_task();
+    }
+    Rc::new(state)
+}
+
+fn task(state: &State) -> Task {
+    state.place.task().expect("a task")
+}
+
+#[test]
+fn each_task_ends_after_its_steps_and_not_before() {
+    for Solution { lesson, progress, moves } in solutions() {
+        let mut state = play(open(lesson, progress), &(Vec::new(), 500));
+        assert_eq!((task(&state).lesson(), task(&state).position().0), (Some(lesson), 1));
+        assert_eq!(state.run.view.servers[0].log.is_empty(), lesson < NO_OP_LESSON, "the no-op of task {lesson}");
+
+        for next in &moves {
+            assert!(!task(&state).is_done(), "task {lesson} {progress}");
+            state = play(state, next);
+        }
+        assert!(task(&state).is_done(), "task {lesson} {progress}: {:?}", task(&state));
+    }
+}
+
+#[test]
+fn no_two_tasks_of_a_learner_have_the_same_solution() {
+    let solves = |solution: &Solution, other: &Solution| {
+        let end: Rc<State> = solution.moves.iter().fold(open(other.lesson, other.progress), play);
+        task(&end).is_done()
+    };
+
+    let solutions = solutions();
+    for (place, one) in solutions.iter().enumerate() {
+        for other in solutions[..place].iter().filter(|other| other.lesson != one.lesson) {
+            assert!(!solves(other, one) || !solves(one, other), "tasks {} and {}", other.lesson, one.lesson);
+        }
+    }
+}
+
+#[test]
+fn a_write_that_its_own_leader_commits_starts_the_task_again() {
+    for (lesson, progress) in [(6, ""), (4, "tour")] {
+        let stranded = [(crash(&[3, 4, 5]), 100), (vec![write(1)], 100)].iter().fold(open(lesson, progress), play);
+        assert_eq!(task(&stranded).position(), (3, 3));
+
+        let healed = play(stranded, &(restart(&[3, 4, 5]), 500));
+        assert_eq!(task(&healed).position(), (1, 3));
+    }
+}
+
+#[test]
+fn a_task_leads_back_to_the_end_of_its_lesson_and_on_to_the_next_part() {
+    let wanted = |turn| after(open(3, ""), [PlaceAction::Learn(turn).into()]).opening.wanted.clone().expect("a file");
+
+    let (back, next) = (wanted(Turn::Back), wanted(Turn::Next));
+    assert_eq!((back.shelf, &*back.name, back.beat), (Shelf::Lessons, "3", usize::MAX));
+    assert_eq!((next.shelf, &*next.name), (Shelf::Attacks, "4"));
+}
