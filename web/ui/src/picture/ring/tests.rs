@@ -198,7 +198,7 @@ fn no_partition_crosses_a_client_or_a_server() {
 
 #[derive(Clone, Copy, PartialEq)]
 enum Wires {
-    /// Only the side of a single server on the two smallest stages may be too small for a box.
+    /// Only a server that is cut off from both neighbours, on the two smallest stages, may have no room for a box.
     Required,
     /// Any side may be too small for a box.
     MayLack,
@@ -214,7 +214,8 @@ fn misplaced_client(ring: &Ring, divide: &Divide, asked: &[Option<usize>], wires
         let pieces = || divide.lines.iter().flat_map(|line| line.points.windows(2));
         let crosses = wire.points.windows(2).any(|own| pieces().any(|piece| is_between(piece, own[0], own[1])));
         let flaw = if !ring.has_wire(client, server) {
-            let is_alone = (0..ring.servers.len()).all(|other| other == server || divide.separates(server, other));
+            let count = ring.servers.len();
+            let is_alone = [1, count - 1].into_iter().all(|by| divide.separates(server, (server + by) % count));
             let is_tiny = ring.plan.size.width.min(ring.plan.size.height) < 300.0;
             if wires == Wires::MayLack || is_alone && is_tiny {
                 continue;
