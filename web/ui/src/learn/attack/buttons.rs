@@ -18,7 +18,7 @@ pub(super) fn ploy(ploy: AttackAction) -> Action {
 }
 
 /// Returns a button. Its name is its key, so a second click never hits another action under the same element.
-pub(super) fn button(dispatch: &Dispatch, name: &str, action: Action, weight: Weight) -> Html {
+fn button(dispatch: &Dispatch, name: &str, action: Action, weight: Weight) -> Html {
     html! { <button key={name} type="button" class={weight.class()} onclick={on(dispatch, action)}>{ name }</button> }
 }
 
@@ -86,14 +86,13 @@ pub(super) fn exits(dispatch: &Dispatch, attack: &Attack) -> Html {
         buttons.push(button(dispatch, "Try other logs", BoardAction::Open(Draft::of(&text)).into(), Weight::Plain));
     }
     if attack.stage == Stage::WithRule {
-        buttons.push(all_rules(dispatch));
+        buttons.push(button(dispatch, "See all rules", show_rules(), Weight::Plain));
     }
     html! { <div class="exits">{ keyed(buttons) }</div> }
 }
 
-/// Returns the way to the sheet of rules.
-pub(super) fn all_rules(dispatch: &Dispatch) -> Html {
-    button(dispatch, "See all rules", PlaceAction::ShowPage(Some(Page::Sheet)).into(), Weight::Plain)
+pub(super) fn show_rules() -> Action {
+    PlaceAction::ShowPage(Some(Page::Sheet)).into()
 }
 
 fn share(dispatch: &Dispatch) -> Html {

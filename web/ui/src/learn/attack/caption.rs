@@ -86,8 +86,12 @@ fn usage(attack: &Attack) -> Option<&'static str> {
         None
     } else if attack.cuts_by_click() {
         Some("Click a server to cut it off, or draw a line through the network.")
+    } else if attack.level.tools.crash == Some(0) {
+        None
+    } else if attack.level.tools.cut == Some(0) {
+        Some("Click a server to crash it, or to restart it.")
     } else {
-        (attack.level.tools.crash != Some(0)).then_some("Click a server to crash it, or to restart it.")
+        Some("Click a server to crash or restart it, or draw a line to cut.")
     }
 }
 

@@ -6,11 +6,11 @@ use raftarium_sim::View;
 use raftarium_sim::levels::Move;
 use yew::prelude::*;
 
-use super::buttons::{all_rules, ploy};
+use super::buttons::{ploy, show_rules};
 use super::picker::{Picker, Tool};
 use crate::picture::steps::Weight;
 use crate::state::learn::attack::{Attack, AttackAction, Prey};
-use crate::state::{Dispatch, on, use_dispatch};
+use crate::state::{Action, Dispatch, on, use_dispatch};
 use crate::widgets::keyed;
 
 #[derive(Properties, PartialEq)]
@@ -74,20 +74,20 @@ fn other_buttons(dispatch: &Dispatch, attack: &Attack, view: &View) -> Vec<Html>
         });
     }
     if !attack.level.hints.is_empty() {
-        buttons.push(help(dispatch, "Hint", AttackAction::Hint, Weight::Plain));
+        buttons.push(help(dispatch, "Hint", ploy(AttackAction::Hint), Weight::Plain));
     }
 
     let weight = if attack.dead_end(view).is_some() { Weight::Primary } else { Weight::Plain };
-    buttons.push(help(dispatch, "Start again", AttackAction::Restart, weight));
+    buttons.push(help(dispatch, "Start again", ploy(AttackAction::Restart), weight));
     if attack.level.off.is_none() {
-        buttons.push(all_rules(dispatch));
+        buttons.push(help(dispatch, "See all rules", show_rules(), Weight::Plain));
     }
     buttons
 }
 
 /// Returns a button that is no move, and therefore looks like a link.
-fn help(dispatch: &Dispatch, name: &str, action: AttackAction, weight: Weight) -> Html {
-    let (class, onclick) = (classes!(weight.class(), "no-move"), on(dispatch, ploy(action)));
+fn help(dispatch: &Dispatch, name: &str, action: Action, weight: Weight) -> Html {
+    let (class, onclick) = (classes!(weight.class(), "no-move"), on(dispatch, action));
     html! { <button key={name} type="button" {class} {onclick}>{ name }</button> }
 }
 

@@ -204,7 +204,8 @@ fn remark(attack: &Attack, server: &ServerView) -> Option<Remark> {
     let (text, abridged) = match attack.topic() {
         // The card of a decision hides the ring and the meter, which show the votes.
         Topic::Votes if attack.shown_step().is_some() => {
-            let vote = server.vote?;
+            let candidate = attack.decision.as_ref()?.server;
+            let vote = server.vote.filter(|vote| *vote == candidate)?;
             (format!("voted for {vote}"), format!("for {vote}"))
         }
         Topic::Disk if server.log.last().is_some_and(|entry| !entry.durable) => {

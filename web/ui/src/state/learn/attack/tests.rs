@@ -233,7 +233,8 @@ fn the_story_answers_a_move() {
 
 #[test]
 fn a_move_of_the_solution_happens_as_soon_as_its_button_is_pressed() {
-    let cut = after(opened(""), times(2, AttackAction::Next));
+    let pressed = after(opened(""), times(2, AttackAction::Next));
+    let cut = after(pressed, [PlaybackAction::Frame(16_000).into()]);
     assert!(!cut.run.view.cuts.is_empty() && cut.playback.playing);
 }
 

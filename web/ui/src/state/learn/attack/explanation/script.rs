@@ -141,7 +141,7 @@ impl Explainer<'_> {
         let (id, write) = (self.id, self.write(entry));
         let mut steps = vec![self.step(
             Check,
-            format!("A majority has {write}. Is it from the own term of the leader {id}?"),
+            format!("A majority has {write}. Is it from the term that {id} leads?"),
             "No. An [[entry]] keeps its [[term]], even when a later leader copies it.",
             compare(
                 Value::term(&format!("{write} is from"), entry.term),
