@@ -1,7 +1,9 @@
 //! The caption of each stage of an attack: the goal, the moves, the damage, the decision, and the rule.
 
 use raftarium_sim::View;
+use raftarium_sim::core::Mistake;
 use raftarium_sim::levels;
+use raftarium_sim::story::{Counts, Topic};
 use yew::prelude::*;
 
 use super::is_first_screen;
@@ -51,8 +53,17 @@ fn text(sentences: &str, view: &View) -> Html {
 }
 
 /// Returns the sentence that the lab would show at this moment.
-fn story(state: &State) -> Html {
-    remark("commentary", coloured(&state.run.headline.line.text, &state.run.view))
+fn story(state: &State, attack: &Attack) -> Html {
+    let line = &state.run.headline.line;
+
+    // The story doesn't know which rule is off, and would say that the leader waits for a majority.
+    let is_copying = line.topic == Topic::Running && line.meter.as_ref().is_some_and(|it| it.counts == Counts::Copies);
+    let sentence = if is_copying && attack.mistake() == Some(Mistake::CommitWithoutMajority) {
+        "The leader gets a new write, and answers without waiting for copies."
+    } else {
+        &line.text
+    };
+    remark("commentary", coloured(sentence, &state.run.view))
 }
 
 /// Returns the goal. Below it stands the missing rule or a hint, and then the answer to the last move.
@@ -73,7 +84,7 @@ fn goal(state: &State, attack: &Attack) -> Caption {
     if let Some(reason) = attack.dead_end(view) {
         remarks.push(remark("dead-end", html! { <strong>{ reason }</strong> }));
     } else if attack.tells_story() {
-        remarks.push(story(state));
+        remarks.push(story(state, attack));
     } else if let Some(usage) = usage(attack) {
         remarks.push(remark("usage", usage.into()));
     }

@@ -232,6 +232,19 @@ fn the_story_answers_a_move() {
 }
 
 #[test]
+fn a_leader_that_needs_no_copies_is_not_said_to_wait_for_them() {
+    let mut state = after(numbered(1, ""), [cut(&[3])]);
+    let mut has_told_write = false;
+    for _ in 0..30 {
+        state = after(state, [PlaybackAction::Frame(100_000).into()]);
+        let page = attack_as_html(&state);
+        assert!(!page.contains("before it answers"));
+        has_told_write |= page.contains("without waiting for copies");
+    }
+    assert!(has_told_write);
+}
+
+#[test]
 fn a_move_of_the_solution_happens_as_soon_as_its_button_is_pressed() {
     let pressed = after(opened(""), times(2, AttackAction::Next));
     let cut = after(pressed, [PlaybackAction::Frame(16_000).into()]);
