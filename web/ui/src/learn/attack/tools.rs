@@ -8,6 +8,8 @@ use yew::prelude::*;
 
 use super::buttons::{ploy, show_rules};
 use super::picker::{Picker, Tool};
+use crate::browser::focus::recover;
+use crate::picture::stage::CAPTION;
 use crate::picture::steps::Weight;
 use crate::state::learn::attack::{Attack, AttackAction, Prey};
 use crate::state::{Action, Dispatch, on, use_dispatch};
@@ -28,6 +30,8 @@ pub(super) fn Tools(Props { attack, view }: &Props) -> Html {
     // After a move or in another attack, the tool's button may be unavailable, and could not close it.
     let close = open.setter();
     use_effect_with((attack.level.number, attack.moves.0.len()), move |_| close.set(None));
+    // The button of a server disappears with its choice, and the keyboard then continues at the caption.
+    use_effect_with(*open, |_| recover(CAPTION));
 
     let (all, left) = (attack.level.tools, attack.tools());
     let mut buttons = Vec::new();
