@@ -19,13 +19,12 @@ pub(super) fn meter(state: &State, wording: Wording<'_>) -> Option<Meter> {
     Some(if wording.is_translated() { translated(meter, &wording.picture()) } else { meter })
 }
 
-/// Returns the sentence about the displayed moment. `None` while nothing has happened since the goal has appeared.
+/// Returns the sentence about the displayed moment. `None` until the learner has acted.
 pub(super) fn sentence(state: &State, wording: Wording<'_>) -> Option<Html> {
     let (headline, view) = (&state.run.headline, &state.run.view);
     let begins = wording.tour().and_then(|tour| tour.taught.shown()).map_or(Instant::ZERO, |beat| beat.until);
     let has_acted = state.commands_so_far().last().is_some_and(|last| last.at > begins);
-    let has_news = wording.tour().is_some() && headline.line.at > begins;
-    if !has_acted && !has_news {
+    if !has_acted {
         return None;
     }
 

@@ -15,7 +15,7 @@ use crate::state::{Action, Dispatch, RunAction, State, latest};
 const MEMBERS_MIN: usize = 4;
 
 /// Returns the buttons, followed by the button for the `hint`. They keep their places, and a button without a purpose is unavailable.
-pub(super) fn controls(dispatch: &Dispatch, state: &State, task: Task, hint: Option<Html>) -> Html {
+pub(super) fn controls(dispatch: &Dispatch, state: &State, task: Task, hint: Html) -> Html {
     let wording = Wording::of(state);
     let button = |&control: &Control| {
         let dispatch = dispatch.clone();

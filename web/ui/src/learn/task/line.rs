@@ -21,7 +21,7 @@ pub(crate) fn TaskLine(&Props { task }: &Props) -> Html {
             <p aria-live="polite">
                 { goal(task) }{ " " }
                 if let Some(text) = task.hint() {
-                    { hint.button("ask-why", "Hint") }
+                    { hint.button("ask-why", "Hint", task) }
                     if hint.is_open {
                         <span class="task-hint">{ text }</span>
                     }

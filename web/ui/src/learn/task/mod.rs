@@ -35,9 +35,13 @@ pub(super) fn use_hint(task: Option<Task>) -> Hint {
 }
 
 impl Hint {
-    fn button(&self, class: &'static str, label: &str) -> Html {
+    /// Returns the button. It keeps its place when the task is done, so that its neighbours don't move.
+    fn button(&self, class: &'static str, label: &str, task: Task) -> Html {
+        let (is_open, unavailable) = (self.is_open && !task.is_done(), task.is_done().then_some("true"));
         html! {
-            <button type="button" {class} aria-expanded={self.is_open.to_string()} onclick={&self.ontoggle}>{ label }</button>
+            <button type="button" {class} aria-expanded={is_open.to_string()} aria-disabled={unavailable} onclick={&self.ontoggle}>
+                { label }
+            </button>
         }
     }
 }
@@ -61,7 +65,7 @@ pub(super) fn player(dispatch: &Dispatch, calm: &State, task: Task, hint: &Hint,
         None => Texts { lead: goal(task), hint: task.hint().map(str::to_owned) },
     };
 
-    let hint_button = hint.button("button quiet", wording.page("hint", "Hint"));
+    let hint_button = hint.button("button quiet", wording.page("hint", "Hint"), task);
     let receipts = wording.tour().and_then(|tour| receipts::receipts(tour.language(), task, view));
     Player {
         name: wording.page("explanation", "Task").to_owned(),
@@ -75,7 +79,7 @@ pub(super) fn player(dispatch: &Dispatch, calm: &State, task: Task, hint: &Hint,
         meter: commentary::meter(calm, wording),
         words: wording.picture(),
         picture: player::pictures(html! { <>{ pictures }{ receipts }</> }),
-        tray: controls::controls(dispatch, calm, task, texts.hint.map(|_| hint_button)),
+        tray: controls::controls(dispatch, calm, task, hint_button),
         steps: step_bar(dispatch, calm, task),
     }
 }
@@ -94,26 +98,18 @@ fn done(conclusion: Html) -> Html {
     html! { <span class="solved">{ "✓ " }{ conclusion }</span> }
 }
 
-/// Returns the lines below the goal: what has followed from the last action, and the open `hint` or else what a click does.
+/// Returns the lines below the goal: what a click does, or after the first action what has followed from it, and the open `hint`.
 fn remarks(state: &State, task: Task, hint: Option<&str>) -> Vec<Html> {
     let wording = Wording::of(state);
-    let mut remarks = Vec::new();
+    let usage = task.click().map(|click| remark("usage", usage(click, wording).into()));
 
-    match state.notice.as_deref() {
+    let first = match state.notice.as_deref() {
+        Some(notice) if !wording.is_translated() => Some(player::notice(notice)),
         // The simulator gives its reasons in English.
-        Some(notice) if wording.is_translated() && notice.about == About::Command => {
-            remarks.push(remark("wrong", wording.page("impossible", "").into()));
-        }
-        Some(notice) if !wording.is_translated() => remarks.push(player::notice(notice)),
-        _ => remarks.extend(commentary::sentence(state, wording).map(|sentence| remark("commentary", sentence))),
-    }
-
-    match (hint, task.click()) {
-        (Some(hint), _) => remarks.push(remark("task-hint", with_names(hint))),
-        (None, Some(click)) if !task.is_done() => remarks.push(remark("usage", usage(click, wording).into())),
-        (None, _) => {}
-    }
-    remarks
+        Some(notice) if notice.about == About::Command => Some(remark("wrong", wording.page("impossible", "").into())),
+        _ => commentary::sentence(state, wording).map(|sentence| remark("commentary", sentence)).or(usage),
+    };
+    first.into_iter().chain(hint.map(|hint| remark("task-hint", with_names(hint)))).collect()
 }
 
 fn usage(click: Click, wording: Wording<'_>) -> &str {
