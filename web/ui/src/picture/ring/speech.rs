@@ -1,7 +1,8 @@
 //! What the messages say: `x=2`, `got it`, `vote?`, `yes`.
 //!
 //! A message is its word while the picture has room. When too many travel at once, those between servers become shapes,
-//! except in lessons and the tour, which explain no shapes. The words are found once for each view, so a frame only moves them.
+//! except in lessons and the tour, which explain no shapes. There they become dots if the ring is too full for words.
+//! The words are found once for each view, so a frame only moves them.
 
 use raftarium_sim::core::{Role, Term};
 use raftarium_sim::{Address, Op, PacketId, PacketKind, PacketView, Request, View};
@@ -21,6 +22,8 @@ const WORDS_MIN: f64 = 8.0;
 const WORDS_MAX: f64 = 18.0;
 /// Between smaller discs, the links lie so close together that only half as many words fit.
 const ROOMY_RADIUS: f64 = 19.0;
+/// The words of more servers than these would cover a ring of small discs.
+const SPEAKERS_MAX: usize = 7;
 /// The most letters of a command in a message.
 const LETTERS_MAX: usize = 9;
 
@@ -63,6 +66,7 @@ pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring,
     }
 
     let is_crowded = is_crowded(&messages, ring);
+    let is_full = ring.plan.setting != Setting::Lab && ring.radius < ROOMY_RADIUS && ring.plan.servers > SPEAKERS_MAX;
     let words = &primer.words;
     for Message { packet, look, .. } in &mut messages {
         if concept_of(packet.what.kind).is_some_and(|concept| !primer.shows(concept)) {
@@ -74,6 +78,10 @@ pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring,
             (Address::Client(client), _) | (_, Address::Client(client)) => {
                 let request = view.requests.iter().rfind(|request| request.client == client);
                 request.map(|request| word_of_client(packet, request, words, ring.plan.setting))
+            }
+            _ if is_full => {
+                *look = Look::Dot;
+                None
             }
             _ if is_crowded => None,
             _ => match higher_term(packet, view) {
@@ -215,6 +223,7 @@ mod tests {
 
     use super::*;
     use crate::fixture;
+    use crate::picture::ring::layout::Plan;
     use crate::widgets::geometry::Size;
 
     /// Returns the words of an election and a write, on a phone.
@@ -256,6 +265,21 @@ mod tests {
 
             assert_eq!(all[0].look, Look::Word("vote?".into()));
             assert_eq!(all.iter().filter(|message| message.look != Look::Dot).count(), expected, "{height}");
+        }
+    }
+
+    #[test]
+    fn nine_servers_of_a_lesson_send_dots_on_a_phone() {
+        let mut timeline = fixture::timeline(9);
+        while timeline.view().packets.len() < 8 {
+            timeline.advance(Duration::from_millis(1));
+        }
+
+        for (width, height, expected) in [(390.0, 190.0, Look::Dot), (620.0, 440.0, Look::Word("vote?".into()))] {
+            let ring = Ring::new(Plan { setting: Setting::Lesson, ..Ring::sample(Size { width, height }, 9).plan });
+            let divide = Divide::new(&ring, &[]);
+            let all = messages(&timeline.view(), &Cargo::default(), &Primer::default(), &ring, &divide);
+            assert!(all.iter().all(|message| message.look == expected), "{width}");
         }
     }
 
