@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use raftarium_sim::core::{Change, NodeId, Transition};
+use raftarium_sim::core::{Change, Mistake, Mistakes, NodeId, Transition};
 use raftarium_sim::{ClientId, Command, Op, Pace, ReadBy, Setup};
 
 use super::Watched;
@@ -184,4 +184,15 @@ fn constant_traffic_has_one_steady_sentence() {
     watched.act(Command::Requests { client: ClientId(1), server: None, ops: vec![put(); 50], pace }, 900);
 
     assert_eq!(watched.headlines, ["Requests keep coming, and S1 handles them in order."]);
+}
+
+#[test]
+fn a_leader_without_the_commit_rule_is_not_said_to_wait_for_a_majority() {
+    let mut watched = Watched::new(Setup::default());
+    let mistakes = Mistakes::NONE.with(Mistake::CommitWithoutMajority);
+    watched.act(Command::MakeMistakes { server: S1, mistakes }, 1);
+    watched.act(Command::Isolate { server: S1 }, 1);
+    watched.ask(put(), 1);
+
+    assert_eq!(watched.headline().text, "S1 takes x=1, and answers the client without waiting for copies.");
 }

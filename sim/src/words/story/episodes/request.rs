@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{Instant, NodeId};
+use raftarium_core::{Instant, Mistake, NodeId};
 
 use super::Topic;
 use super::meter::{Counts, Meter};
@@ -207,14 +207,25 @@ pub(super) fn no_copies(leader: &ServerView, reach: Reach<'_>) -> Meter {
 /// Words the work of a leader on an uncommitted entry.
 fn copying(name: &str, leader: &ServerView, reach: Reach<'_>) -> String {
     match reach.lacks_for_commit(leader) {
-        Some(quorum) => format!("{} can’t reach a {quorum}, so it can’t commit {name}.", leader.id),
-        None => copies_first(name, leader, reach),
+        Some(quorum) if waits_for_copies(leader, reach) => {
+            format!("{} can’t reach a {quorum}, so it can’t commit {name}.", leader.id)
+        }
+        _ => copies_first(name, leader, reach),
     }
 }
 
 fn copies_first(name: &str, leader: &ServerView, reach: Reach<'_>) -> String {
+    if !waits_for_copies(leader, reach) {
+        return format!("{} takes {name}, and answers the client without waiting for copies.", leader.id);
+    }
     let quorum = if reach.servers.mistakes(leader.id).copies_to_commit().is_some() { "quorum" } else { "majority" };
     format!("{} copies {name} to a {quorum} before it answers the client.", leader.id)
+}
+
+/// Whether a leader follows the commit rule at all. A changed number of copies takes precedence over the mistake.
+fn waits_for_copies(leader: &ServerView, reach: Reach<'_>) -> bool {
+    let mistakes = reach.servers.mistakes(leader.id);
+    mistakes.copies_to_commit().is_some() || !mistakes.has(Mistake::CommitWithoutMajority)
 }
 
 /// Words a read that needs no entry (§6.4 of the dissertation).
