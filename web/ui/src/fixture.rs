@@ -129,8 +129,8 @@ pub(crate) fn tour_file(name: &str) -> String {
 pub(crate) fn open_tour(wanted: &Wanted) -> Action {
     let plan = tour_file(PLAN);
     let languages: Vec<_> = tour::languages_in(&plan).expect("a plan").iter().map(|tag| tour_file(tag)).collect();
-    let taught = tour::open(&plan, &tour_file(LESSON), &languages, wanted).expect("a valid tour");
-    OpenAction::OpenTour(Box::new(taught)).into()
+    let lesson = tour::open(&plan, &tour_file(LESSON), &languages, wanted).expect("a valid tour");
+    OpenAction::OpenTour(Box::new(lesson)).into()
 }
 
 /// Returns the page at a link to the tour.

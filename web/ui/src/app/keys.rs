@@ -66,8 +66,8 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
         // Ctrl D and Ctrl 1, for example, belong to the browser.
         _ if event.ctrl_key() || event.meta_key() => None,
         Activity::Waiting => None,
-        Activity::Watching(taught) => {
-            in_lesson(&event.key(), focus, taught).map(|turn| PlaceAction::Learn(turn).into())
+        Activity::Watching(lesson) => {
+            in_lesson(&event.key(), focus, lesson).map(|turn| PlaceAction::Learn(turn).into())
         }
         Activity::Playing(_) => in_task(&event.key(), focus, &state.run.view),
         Activity::Attacking(_) => in_attack(&event.key(), focus),

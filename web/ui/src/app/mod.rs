@@ -156,7 +156,7 @@ fn place(dispatch: &Dispatch, state: &Rc<State>, calm: &Rc<State>) -> Html {
             },
         },
         Place::Learn(learning) => match &**learning {
-            Learning::Lesson(taught) if taught.tour().is_some() => tour::page(state),
+            Learning::Lesson(lesson) if lesson.tour().is_some() => tour::page(state),
             Learning::Attack(attack) => html! {
                 <key="attack">{ skip_link }{ attack_bar(dispatch, attack) }{ attack::page(state, attack) }</>
             },

@@ -103,9 +103,7 @@ fn save(what: What, dispatch: &Dispatch, state: &State) {
 fn drawn(state: &State) -> Option<String> {
     let now = seconds(state.playback.now);
     let (heading, sentence) = match state.place.lesson() {
-        Some(taught) => {
-            (format!("{} · {now}", taught.lesson.title), taught.shown().map(|beat| taught.plain(&beat.says)))
-        }
+        Some(lesson) => (format!("{} · {now}", lesson.file.title), lesson.shown().map(|beat| lesson.plain(&beat.says))),
         None => {
             let sentence = sentence(state, &now);
             (now, sentence)

@@ -36,7 +36,7 @@ pub(crate) enum CardPlace {
 
 /// Returns the open card of a lesson, if it belongs into this place.
 pub(crate) fn lesson_card(state: &State, place: CardPlace) -> Html {
-    let card = state.place.lesson().map_or(Selection::Nothing, |taught| taught.card);
+    let card = state.place.lesson().map_or(Selection::Nothing, |lesson| lesson.card);
     if card == Selection::Nothing {
         return Html::default();
     }

@@ -40,7 +40,7 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
         Callback::from(move |_: MouseEvent| with_link(&dispatch, act))
     };
     let is_lab = !latest().place.is_learn();
-    let is_own = latest().lectures.seat.is_some() || latest().place.lesson().is_some_and(|taught| taught.own.is_some());
+    let is_own = latest().lectures.seat.is_some() || latest().place.lesson().is_some_and(|lesson| lesson.own.is_some());
     // Lessons have their own keys.
     let save_key = is_lab.then_some("s");
     html! {

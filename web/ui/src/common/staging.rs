@@ -12,7 +12,7 @@ use crate::picture::primer::Primer;
 use crate::picture::ring::region::Marked;
 use crate::picture::words::Word;
 use crate::state::State;
-use crate::state::learn::lesson::{Learning, Taught};
+use crate::state::learn::lesson::{Learning, LessonState};
 use crate::state::learn::tour::Tour;
 
 /// The way in which the pictures show a place. The default is the lab's way.
@@ -54,59 +54,59 @@ impl<'a> Staging<'a> {
             None => Self::default(),
             Some(Learning::Loading | Learning::Attack(_)) => course,
             Some(Learning::Task { task, .. }) => Self { invited: invited_by_task(*task, view), ..course },
-            Some(Learning::Lesson(taught)) => match taught.tour() {
+            Some(Learning::Lesson(lesson)) => match lesson.tour() {
                 Some(tour) => Self::of_tour(tour, view),
-                None => Self::of_lesson(taught, view),
+                None => Self::of_lesson(lesson, view),
             },
         }
     }
 
-    fn of_lesson(taught: &'a Taught, view: &View) -> Self {
+    fn of_lesson(lesson: &'a LessonState, view: &View) -> Self {
         Self {
-            audience: if taught.is_exercise() { Audience::Exercise } else { Audience::Course },
-            beat: taught.shown(),
-            is_test: taught.is_test(),
-            hides_majority: asks_later(taught),
-            invited: invited_by_question(taught, view),
-            marked: marked(taught, ["first group", "second group"].map(str::to_owned)),
+            audience: if lesson.is_exercise() { Audience::Exercise } else { Audience::Course },
+            beat: lesson.shown(),
+            is_test: lesson.is_test(),
+            hides_majority: asks_later(lesson),
+            invited: invited_by_question(lesson, view),
+            marked: marked(lesson, ["first group", "second group"].map(str::to_owned)),
             ..Self::default()
         }
     }
 
     fn of_tour(tour: Tour<'a>, view: &View) -> Self {
-        let (lesson, primer) = (Self::of_lesson(tour.taught, view), tour.primer());
+        let (usual, primer) = (Self::of_lesson(tour.lesson, view), tour.primer());
         Self {
             audience: Audience::Tour,
             ignores_lines: tour.challenge().is_none() && primer.cut.is_none(),
-            invited: tour.challenge().map_or(lesson.invited, |challenge| invited_by_task(challenge, view)),
-            marked: marked(tour.taught, names_in_tour(tour, &primer, view)),
+            invited: tour.challenge().map_or(usual.invited, |challenge| invited_by_task(challenge, view)),
+            marked: marked(tour.lesson, names_in_tour(tour, &primer, view)),
             primer,
-            ..lesson
+            ..usual
         }
     }
 }
 
 /// Whether the reader still has to answer a question about this run. Most are about the side with the majority.
-fn asks_later(taught: &Taught) -> bool {
-    let scene = taught.scene();
+fn asks_later(lesson: &LessonState) -> bool {
+    let scene = lesson.scene();
     let mut later =
-        scene.path.beats.iter().skip(taught.beat + 1 - scene.first).filter_map(|beat| beat.question.as_ref());
-    taught.has_choice() || later.any(|question| question.choices.len() > 1 && !question.is_slider())
+        scene.path.beats.iter().skip(lesson.beat + 1 - scene.first).filter_map(|beat| beat.question.as_ref());
+    lesson.has_choice() || later.any(|question| question.choices.len() > 1 && !question.is_slider())
 }
 
 fn invited_by_task(task: Task, view: &View) -> Vec<NodeId> {
     if task.click().is_some() { view.servers.iter().map(|server| server.id).collect() } else { Vec::new() }
 }
 
-fn invited_by_question(taught: &Taught, view: &View) -> Vec<NodeId> {
-    if taught.group_size().is_some() {
-        return view.servers.iter().filter(|server| taught.may_mark(server)).map(|server| server.id).collect();
+fn invited_by_question(lesson: &LessonState, view: &View) -> Vec<NodeId> {
+    if lesson.group_size().is_some() {
+        return view.servers.iter().filter(|server| lesson.may_mark(server)).map(|server| server.id).collect();
     }
-    taught.question().iter().flat_map(|question| &question.choices).filter_map(Taught::server_of).collect()
+    lesson.question().iter().flat_map(|question| &question.choices).filter_map(LessonState::server_of).collect()
 }
 
-fn marked(taught: &Taught, [first_name, second_name]: [String; 2]) -> Vec<Marked> {
-    let Some(([first, second], _)) = taught.groups() else { return Vec::new() };
+fn marked(lesson: &LessonState, [first_name, second_name]: [String; 2]) -> Vec<Marked> {
+    let Some(([first, second], _)) = lesson.groups() else { return Vec::new() };
     vec![
         Marked { name: first_name, servers: first.to_vec(), colour: Term(1) },
         Marked { name: second_name, servers: second.to_vec(), colour: Term(2) },
@@ -115,7 +115,7 @@ fn marked(taught: &Taught, [first_name, second_name]: [String; 2]) -> Vec<Marked
 
 /// Returns the names of the two marked groups in the tour, where the first group has stored the newest write.
 fn names_in_tour(tour: Tour<'_>, primer: &Primer, view: &View) -> [String; 2] {
-    let first = tour.taught.groups().map_or(&[][..], |([first, _], _)| first);
+    let first = tour.lesson.groups().map_or(&[][..], |([first, _], _)| first);
     let holder = view.servers.iter().find(|server| first.contains(&server.id));
     let write = holder.and_then(|server| server.log.iter().rev().find_map(|entry| entry.op.as_ref()));
 

@@ -11,8 +11,9 @@ const TOUR_MINUTES: u32 = 10;
 pub(crate) const LESSON_MINUTES: [u32; LESSONS as usize] = [3, 5, 4, 3, 3, 4, 3, 3, 3, 3];
 /// The same without the recap of the tour. A test in `state/learn/lesson/recap/tests.rs` computes them.
 pub(crate) const LESSON_MINUTES_AFTER_TOUR: [u32; LESSONS as usize] = [1, 2, 2, 1, 1, 4, 2, 3, 3, 3];
-/// An estimate for a few tries, the damage and the decision.
-pub(crate) const ATTACK_MINUTES: u32 = 3;
+/// An estimate: a minute for the learner's own tries, and about 80 seconds to read and watch the solution, the damage and the
+/// decision.
+pub(crate) const ATTACK_MINUTES: u32 = 2;
 /// An estimate for the task after a lesson.
 const TASK_MINUTES: u32 = 2;
 /// An estimate for one exercise of the exam, or one generated question.

@@ -11,7 +11,7 @@ use crate::facts::route;
 use crate::facts::route::Route;
 use crate::state::address::OWN;
 use crate::state::learn::lecture::{Bookmark, LecturePosition};
-use crate::state::learn::lesson::{Learning, Taught};
+use crate::state::learn::lesson::{Learning, LessonState};
 use crate::state::learn::questions::Answered;
 use crate::state::{Shelf, State};
 
@@ -48,39 +48,44 @@ impl State {
         if let Some(editor) = self.whiteboard() {
             return editor.draft.to_link();
         }
-        if let Some(tour) = self.place.tour() {
-            // People pass the tour on from its last screen. A lecture goes on from there instead.
-            let is_over = tour.taught.ends() && self.lectures.seat.is_none();
-            return Ok(if is_over { tour.link_to_start() } else { tour.link() }.to_string());
-        }
-        let taught = match self.place.learning().map(Rc::as_ref) {
-            Some(Learning::Loading) => return Ok(String::new()),
-            Some(Learning::Attack(attack)) => match attack.link() {
-                Some(link) => return Ok(link),
-                None => None,
-            },
-            Some(Learning::Lesson(Taught { own: Some(own), beat, .. })) => {
-                return Ok(format!("#{OWN}={}&beat={}", text::to_link(own)?, beat + 1));
-            }
-            Some(Learning::Lesson(taught)) => taught.place.as_ref().map(|place| (place, taught.beat)),
+
+        let in_course = match self.place.learning().map(Rc::as_ref) {
+            Some(Learning::Loading) => Some(String::new()),
+            Some(Learning::Attack(attack)) => attack.link(),
+            Some(Learning::Lesson(lesson)) => self.link_of_lesson(lesson)?,
             Some(Learning::Task { .. }) | None => None,
         };
-        match taught {
-            Some(((shelf, name), 0)) => Ok(format!("#{}={name}", shelf.one())),
-            Some(((shelf, name), beat)) => {
-                let edition = if *shelf == Shelf::Lessons { Edition::of(name, beat) } else { Edition::First };
-                Ok(format!("#{}={name}&{}={}", shelf.one(), edition.parameter(), beat + 1))
-            }
-            // The files of a recording stay on the person's computer. Only a run from "Build" has an address.
-            None if self.run.with_world(World::is_recorded) => {
-                Ok(self.run.foreign.as_ref().and_then(|foreign| foreign.link.clone()).unwrap_or_default())
-            }
-            None => {
-                let (run, repeats) =
-                    (write(&self.run.stored(at))?, crate::state::lab::schedule::to_link(&self.run.schedule));
-                Ok(run + &repeats + &self.viewpoint(at).to_link())
-            }
+        in_course.map_or_else(|| self.link_of_run(at, write), Ok)
+    }
+
+    /// Returns the link to the displayed beat. `None` for a file that doesn't come with the page, and has no text of its own.
+    fn link_of_lesson(&self, lesson: &LessonState) -> Result<Option<String>, ShareError> {
+        if let Some(tour) = lesson.tour() {
+            // People pass the tour on from its last screen. A lecture goes on from there instead.
+            let is_over = lesson.ends() && self.lectures.seat.is_none();
+            return Ok(Some(if is_over { tour.link_to_start() } else { tour.link() }.to_string()));
         }
+        if let Some(own) = &lesson.own {
+            return Ok(Some(format!("#{OWN}={}&beat={}", text::to_link(own)?, lesson.beat + 1)));
+        }
+
+        let Some((shelf, name)) = &lesson.place else { return Ok(None) };
+        let edition = if *shelf == Shelf::Lessons { Edition::of(name, lesson.beat) } else { Edition::First };
+        Ok(Some(match lesson.beat {
+            0 => format!("#{}={name}", shelf.one()),
+            beat => format!("#{}={name}&{}={}", shelf.one(), edition.parameter(), beat + 1),
+        }))
+    }
+
+    fn link_of_run(&self, at: Option<Instant>, write: WriteLink) -> Result<String, ShareError> {
+        // The files of a recording stay on the person's computer. Only a run from "Build" has an address.
+        if self.run.with_world(World::is_recorded) {
+            return Ok(self.run.foreign.as_ref().and_then(|foreign| foreign.link.clone()).unwrap_or_default());
+        }
+
+        let run = write(&self.run.stored(at))?;
+        let repeats = crate::state::lab::schedule::to_link(&self.run.schedule);
+        Ok(run + &repeats + &self.viewpoint(at).to_link())
     }
 
     /// Returns the link to store for the next visit. `None` if there are no commands, no lesson and no own whiteboard.

@@ -10,7 +10,7 @@ use crate::state::address::Address;
 use crate::state::foreign::Request;
 use crate::state::history::StopId;
 use crate::state::learn::attack::OpenedLevel;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 use crate::state::learn::questions::{Answered, Loaded};
 use crate::state::{Extras, Offer, Opened, Wanted};
 
@@ -51,7 +51,7 @@ pub(crate) enum OpenAction {
     /// Opens a lesson.
     OpenLesson(Box<Opened>),
     /// Shows a screen of the tour.
-    OpenTour(Box<Taught>),
+    OpenTour(Box<LessonState>),
     OpenLevel(Box<OpenedLevel>),
     /// Opens a run below the answer of its entry.
     OpenQuestion(Rc<Answered>, Loaded),

@@ -10,7 +10,7 @@ use crate::facts::results::Given;
 use crate::facts::tasks::Task;
 use crate::state::history::{StopId, Undone};
 use crate::state::learn::attack::{Attack, AttackAction};
-use crate::state::learn::lesson::{Learning, Taught, Turn};
+use crate::state::learn::lesson::{Learning, LessonState, Turn};
 use crate::state::learn::practice::Practice;
 use crate::state::page::Page;
 
@@ -27,7 +27,7 @@ pub(crate) enum Place {
 pub(crate) struct Lab {
     /// The goal above a cluster that has left a lesson in the middle.
     pub(crate) task: Option<Task>,
-    pub(crate) told: Option<Rc<Told>>,
+    pub(crate) told: Option<Rc<ReturnToLesson>>,
     /// The run that "New run" has replaced by this one.
     pub(super) replaced: Option<StopId>,
     /// The new run that Undo has left for this one.
@@ -40,7 +40,7 @@ pub(crate) struct Lab {
 
 /// The lesson or the attack that was left for the lab.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Told {
+pub(crate) struct ReturnToLesson {
     pub(crate) lesson: Heading,
     pub(super) stop: StopId,
     /// Leads back after a reload.
@@ -62,7 +62,7 @@ pub(crate) enum Activity<'a> {
     /// The visitor waits for a file.
     Waiting,
     /// The visitor watches a beat of a lesson or of the tour, and answers its question.
-    Watching(&'a Taught),
+    Watching(&'a LessonState),
     /// The visitor plays freely towards a goal: in the task of a lesson, or in a challenge of the tour.
     Playing(Task),
     Attacking(&'a Attack),
@@ -111,9 +111,9 @@ impl Place {
     }
 
     /// Returns the displayed lesson.
-    pub(crate) fn lesson(&self) -> Option<&Taught> {
+    pub(crate) fn lesson(&self) -> Option<&LessonState> {
         match &**self.learning()? {
-            Learning::Lesson(taught) => Some(taught),
+            Learning::Lesson(lesson) => Some(lesson),
             Learning::Loading | Learning::Attack(_) | Learning::Task { .. } => None,
         }
     }
@@ -129,7 +129,7 @@ impl Place {
     /// Returns the station of the course that the page shows.
     pub(crate) fn station(&self) -> Option<Station> {
         match &**self.learning()? {
-            Learning::Lesson(taught) => taught.station(),
+            Learning::Lesson(lesson) => lesson.station(),
             Learning::Attack(attack) => attack.name.as_ref().map(|_| Station::Attack(attack.level.number)),
             Learning::Task { task, .. } => task.lesson().map(Station::Task),
             Learning::Loading => None,
@@ -140,7 +140,7 @@ impl Place {
         let Self::Learn(learning) = self else { return Activity::Exploring };
         match &**learning {
             Learning::Loading => Activity::Waiting,
-            Learning::Lesson(taught) => taught.challenge.map_or(Activity::Watching(taught), Activity::Playing),
+            Learning::Lesson(lesson) => lesson.challenge.map_or(Activity::Watching(lesson), Activity::Playing),
             Learning::Task { task, .. } => Activity::Playing(*task),
             Learning::Attack(attack) => Activity::Attacking(attack),
         }
@@ -217,7 +217,7 @@ impl Place {
         match self.of_run_mut() {
             Self::Lab(lab) => lab.task = Some(new),
             Self::Learn(learning) => match Rc::make_mut(learning) {
-                Learning::Lesson(taught) => taught.challenge = Some(new),
+                Learning::Lesson(lesson) => lesson.challenge = Some(new),
                 Learning::Task { task, .. } => *task = new,
                 Learning::Loading | Learning::Attack(_) => {}
             },
@@ -238,7 +238,7 @@ impl Place {
     }
 
     /// Returns the lesson that was left for the lab, or for its task.
-    pub(crate) fn told(&self) -> Option<Rc<Told>> {
+    pub(crate) fn told(&self) -> Option<Rc<ReturnToLesson>> {
         self.to_stored()?.told
     }
 
@@ -265,7 +265,7 @@ impl Place {
         };
     }
 
-    /// Whether the displayed stage has a future.
+    /// Whether the displayed phase of an attack has a future.
     pub(in crate::state) fn can_play(&self) -> bool {
         self.attack().is_some_and(|attack| !attack.is_over)
     }
@@ -275,7 +275,7 @@ impl Place {
         if let Some(Page::Practice(practice)) = self.page() {
             return Vec::from_iter(practice.given());
         }
-        self.lesson().map_or_else(Vec::new, |taught| taught.given.clone())
+        self.lesson().map_or_else(Vec::new, |lesson| lesson.given.clone())
     }
 }
 

@@ -9,7 +9,7 @@ use raftarium_sim::{RunError, Timed, Timeline};
 
 use crate::facts::overwritten::{Overwritten, overwritten};
 use crate::state::lab::whiteboard::Editor;
-use crate::state::learn::attack::Stage;
+use crate::state::learn::attack::Phase;
 use crate::state::learn::lesson::{Learning, Turn};
 use crate::state::{Action, BoardAction, Panels, Place, PlaceAction, Pointed, Selection, Side, State, lit};
 
@@ -23,8 +23,8 @@ impl State {
     pub(crate) fn selection(&self) -> Selection {
         match self.place.lesson() {
             None => self.panels.selection,
-            Some(taught) if taught.card != Selection::Nothing => taught.card,
-            Some(taught) => taught.asked_message(&self.run.view).map_or(Selection::Nothing, Selection::Packet),
+            Some(lesson) if lesson.card != Selection::Nothing => lesson.card,
+            Some(lesson) => lesson.asked_message(&self.run.view).map_or(Selection::Nothing, Selection::Packet),
         }
     }
 
@@ -48,7 +48,7 @@ impl State {
 
     /// Returns the entries that were erased shortly before now. In a later beat, they would hide their successors.
     pub(crate) fn overwritten(&self) -> Vec<Overwritten> {
-        let beat = self.place.lesson().and_then(|taught| taught.shown());
+        let beat = self.place.lesson().and_then(|lesson| lesson.shown());
         let begins = beat.map(|beat| beat.from).filter(|from| *from < self.playback.now);
         let timeline = self.run.timeline.borrow();
         let earlier = timeline.records().partition_point(|record| Some(record.at) < begins);
@@ -136,9 +136,9 @@ impl State {
 
         match self.place.learning().map(Rc::as_ref) {
             Some(Learning::Attack(attack)) => {
-                Steps { is_first: attack.stage == Stage::Open, is_last: attack.is_finished() }
+                Steps { is_first: attack.phase == Phase::Open, is_last: attack.is_finished() }
             }
-            Some(Learning::Lesson(taught)) => Steps { is_first: taught.begins(), is_last: taught.ends() },
+            Some(Learning::Lesson(lesson)) => Steps { is_first: lesson.begins(), is_last: lesson.ends() },
             Some(Learning::Loading | Learning::Task { .. }) | None => Steps { is_first: true, is_last: true },
         }
     }

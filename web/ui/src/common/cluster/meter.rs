@@ -9,20 +9,20 @@ use crate::picture::primer::Concept;
 use crate::picture::ring::region::Marked;
 use crate::picture::words::{Word, Words};
 use crate::state::State;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 
 /// A lesson has at most this many elections and requests at a time.
 const RUNNING_MAX: usize = 4;
 
 /// Returns the meter of the displayed moment, with its label in the reader's language.
-pub(crate) fn meter(state: &State, taught: &Taught) -> Option<Meter> {
+pub(crate) fn meter(state: &State, lesson: &LessonState) -> Option<Meter> {
     let staging = Staging::of(state);
-    if let Some((_, size)) = taught.groups() {
+    if let Some((_, size)) = lesson.groups() {
         return of_marks(staging, size, &state.run.view);
     }
 
     // The count would answer many a question.
-    if taught.has_choice() {
+    if lesson.has_choice() {
         return None;
     }
 

@@ -22,7 +22,7 @@ use crate::picture::ring::disc::Press;
 use crate::picture::ring::moment::Feat;
 use crate::picture::ring::speech::{Look, Message};
 use crate::picture::words::Word;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 use crate::state::learn::tour::{self, LESSON, PLAN, TOUR};
 use crate::state::{OpenAction, Opened, PlaybackAction, Shelf, Wanted};
 
@@ -84,7 +84,7 @@ fn walk_answers(state: Rc<State>, watch: &mut impl FnMut(Rc<State>) -> Rc<State>
         for _ in &choice.path.beats {
             state = turned(&state, Turn::Back);
         }
-        assert_eq!(state.place.lesson().and_then(Taught::shown), taught.shown());
+        assert_eq!(state.place.lesson().and_then(LessonState::shown), taught.shown());
     }
     state
 }
@@ -108,7 +108,7 @@ impl Viewer {
     }
 
     fn watch_beat(&mut self, mut state: Rc<State>) -> Rc<State> {
-        let end = state.place.lesson().and_then(Taught::shown).expect("a beat").until + AFTERMATH;
+        let end = state.place.lesson().and_then(LessonState::shown).expect("a beat").until + AFTERMATH;
         self.seen.clear();
 
         // Between two versions of the page, only the positions of the messages change.
@@ -143,7 +143,7 @@ impl Viewer {
         let taught = state.place.lesson().expect("a lesson");
         let says = &taught.shown().expect("a beat").says;
         for flaw in flaws {
-            self.flaws.insert(format!("{}, beat {} ({says:.30}): {flaw}", taught.lesson.title, taught.beat + 1));
+            self.flaws.insert(format!("{}, beat {} ({says:.30}): {flaw}", taught.file.title, taught.beat + 1));
         }
     }
 
@@ -391,7 +391,7 @@ fn the_meter_of_the_tour_counts_what_its_screen_is_about() {
 
 /// Returns the rows of the meter at the end of the displayed beat, such as `votes for S2: 1`.
 fn rows_at_end(state: Rc<State>) -> Vec<String> {
-    let until = state.place.lesson().and_then(Taught::shown).expect("a beat").until;
+    let until = state.place.lesson().and_then(LessonState::shown).expect("a beat").until;
     let mut state = State::clone(&state);
     state.go(|timeline| timeline.seek(until));
 
@@ -414,7 +414,7 @@ fn the_meter_of_the_tour_counts_every_copy_and_both_candidates_of_a_split_vote()
 #[test]
 fn the_meter_of_a_lesson_keeps_the_loser_of_an_election_while_it_is_a_candidate() {
     let mut state = lessons().swap_remove(1);
-    while !state.place.lesson().and_then(Taught::shown).expect("a beat").says.contains("**Election Safety**") {
+    while !state.place.lesson().and_then(LessonState::shown).expect("a beat").says.contains("**Election Safety**") {
         let taught = state.place.lesson().expect("a lesson");
         assert!(!taught.ends(), "no beat tells of the loser");
         state = turned(&state, taught.presented());

@@ -6,7 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser::location::for_others;
 use crate::browser::{document, fetch};
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 use crate::state::learn::tour::{self, LESSON, PLAN, TOUR};
 use crate::state::{Dispatch, OpenAction, Wanted};
 
@@ -14,7 +14,7 @@ use crate::state::{Dispatch, OpenAction, Wanted};
 pub(super) fn open_tour(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatch) {
     spawn_local(async move {
         let action = match load(&wanted).await {
-            Ok(taught) => OpenAction::OpenTour(Box::new(taught)),
+            Ok(lesson) => OpenAction::OpenTour(Box::new(lesson)),
             Err(why) => OpenAction::CannotFetch(why),
         };
         if current.upgrade().is_some() {
@@ -24,7 +24,7 @@ pub(super) fn open_tour(wanted: Rc<Wanted>, current: Weak<()>, dispatch: Dispatc
 }
 
 /// Returns the tour at the wanted screen, or a sentence that names the missing file.
-pub(crate) async fn load(wanted: &Wanted) -> Result<Taught, String> {
+pub(crate) async fn load(wanted: &Wanted) -> Result<LessonState, String> {
     let lesson = request(LESSON);
     let plan = request(PLAN).await?;
 

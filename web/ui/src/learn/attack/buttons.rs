@@ -1,4 +1,4 @@
-//! The step bar of an attack, and the tray of the stages after its moves.
+//! The step bar of an attack, and the tray of the phases after its moves.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::picture::steps::{StepBar, StepButton, Weight};
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::attack::explanation::Kind;
 use crate::state::learn::attack::reasons::order;
-use crate::state::learn::attack::{Attack, AttackAction, By, Stage};
+use crate::state::learn::attack::{Attack, AttackAction, By, Phase};
 use crate::state::{Action, BoardAction, Dispatch, Page, PlaceAction, PlaybackAction, State, on};
 use crate::widgets::icon::{Picture, icon};
 use crate::widgets::keyed;
@@ -23,7 +23,7 @@ fn button(dispatch: &Dispatch, name: &str, action: Action, weight: Weight) -> Ht
 }
 
 pub(super) fn step_bar(dispatch: &Dispatch, state: &State, attack: &Attack) -> StepBar {
-    let is_open = attack.stage == Stage::Open;
+    let is_open = attack.phase == Phase::Open;
     let mut bar = StepBar::new(StepButton::back((!is_open).then(|| on(dispatch, ploy(AttackAction::Back)))));
 
     bar.extras.push(play_or_pause(dispatch, state, attack));
@@ -53,14 +53,14 @@ fn next_label(state: &State, attack: &Attack) -> String {
         return state.lectures.next_in_lecture().unwrap_or_else(|| next_station(state, attack));
     }
 
-    let label = match attack.stage {
-        Stage::Open => "Show me",
+    let label = match attack.phase {
+        Phase::Open => "Show me",
         _ if !attack.is_over => "Skip ahead",
-        Stage::Before(next) => return attack.moves.0.get(next).map(|timed| order(&timed.what)).unwrap_or_default(),
-        Stage::Damage if !attack.has_lied() => "Show the damage",
-        Stage::Damage | Stage::Loss => "Switch the rule on",
-        Stage::Decision if attack.has_next_step() => "Next",
-        Stage::Decision | Stage::WithRule => "Play with the rule",
+        Phase::Before(next) => return attack.moves.0.get(next).map(|timed| order(&timed.what)).unwrap_or_default(),
+        Phase::Damage if !attack.has_lied() => "Show the damage",
+        Phase::Damage | Phase::Loss => "Switch the rule on",
+        Phase::Decision if attack.has_next_step() => "Next",
+        Phase::Decision | Phase::WithRule => "Play with the rule",
     };
     label.to_owned()
 }
@@ -72,7 +72,7 @@ fn next_station(state: &State, attack: &Attack) -> String {
     Station::Attack(attack.level.number).following(&state.visitor.progress).label()
 }
 
-/// Returns the ways off the path: a new attempt, and whatever else fits the stage.
+/// Returns the ways off the path: a new attempt, and whatever else fits the phase.
 pub(super) fn exits(dispatch: &Dispatch, attack: &Attack) -> Html {
     let restart = if attack.by == By::You { "Start again" } else { "Try it" };
     let mut buttons = vec![button(dispatch, restart, ploy(AttackAction::Restart), Weight::Plain)];
@@ -85,7 +85,7 @@ pub(super) fn exits(dispatch: &Dispatch, attack: &Attack) -> Html {
     {
         buttons.push(button(dispatch, "Try other logs", BoardAction::Open(Draft::of(&text)).into(), Weight::Plain));
     }
-    if attack.stage == Stage::WithRule {
+    if attack.phase == Phase::WithRule {
         buttons.push(button(dispatch, "See all rules", show_rules(), Weight::Plain));
     }
     html! { <div class="exits">{ keyed(buttons) }</div> }

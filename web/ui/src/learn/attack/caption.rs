@@ -1,9 +1,7 @@
-//! The caption of each stage of an attack: the goal, the moves, the damage, the decision, and the rule.
+//! The caption of each phase of an attack: the goal, the moves, the damage, the decision, and the rule.
 
 use raftarium_sim::View;
-use raftarium_sim::core::Mistake;
 use raftarium_sim::levels;
-use raftarium_sim::story::{Counts, Topic};
 use yew::prelude::*;
 
 use super::is_first_screen;
@@ -13,7 +11,7 @@ use crate::learn::player::{Caption, notice, remark};
 use crate::state::State;
 use crate::state::learn::attack::damage::{Damage, Followed};
 use crate::state::learn::attack::reasons::order;
-use crate::state::learn::attack::{Attack, By, Stage};
+use crate::state::learn::attack::{Attack, By, Phase};
 use crate::state::learn::tour::TOUR;
 use crate::widgets::count;
 
@@ -23,10 +21,10 @@ const INTRODUCTION: &str = "Raft keeps the same data on several servers. One of 
 
 pub(super) fn caption(state: &State, attack: &Attack) -> Caption {
     let view = &state.run.view;
-    let mut caption = match (attack.stage, attack.shown_damage(), attack.shown_step()) {
-        (Stage::Open, ..) => goal(state, attack),
-        (Stage::Before(next), ..) if attack.is_over => next_move(attack, next, view),
-        (Stage::Before(_), ..) => moving(attack, view),
+    let mut caption = match (attack.phase, attack.shown_damage(), attack.shown_step()) {
+        (Phase::Open, ..) => goal(state, attack),
+        (Phase::Before(next), ..) if attack.is_over => next_move(attack, next, view),
+        (Phase::Before(_), ..) => moving(attack, view),
         (_, Some(damage), _) if attack.has_lied() => lied(attack, damage, view),
         (_, Some(damage), _) => damaged(attack, damage, view),
         (_, _, Some(step)) => Caption { lead: lead(None, &step.title, view), remarks: vec![text(&step.body, view)] },
@@ -52,20 +50,6 @@ fn text(sentences: &str, view: &View) -> Html {
     remark("told", coloured(sentences, view))
 }
 
-/// Returns the sentence that the lab would show at this moment.
-fn story(state: &State, attack: &Attack) -> Html {
-    let line = &state.run.headline.line;
-
-    // The story doesn't know which rule is off, and would say that the leader waits for a majority.
-    let is_copying = line.topic == Topic::Running && line.meter.as_ref().is_some_and(|it| it.counts == Counts::Copies);
-    let sentence = if is_copying && attack.mistake() == Some(Mistake::CommitWithoutMajority) {
-        "The leader gets a new write, and answers without waiting for copies."
-    } else {
-        &line.text
-    };
-    remark("commentary", coloured(sentence, &state.run.view))
-}
-
 /// Returns the goal. Below it stands the missing rule or a hint, and then the answer to the last move.
 fn goal(state: &State, attack: &Attack) -> Caption {
     let (level, view) = (&attack.level, &state.run.view);
@@ -84,7 +68,7 @@ fn goal(state: &State, attack: &Attack) -> Caption {
     if let Some(reason) = attack.dead_end(view) {
         remarks.push(remark("dead-end", html! { <strong>{ reason }</strong> }));
     } else if attack.tells_story() {
-        remarks.push(story(state, attack));
+        remarks.push(remark("commentary", coloured(&state.run.headline.line.text, view)));
     } else if let Some(usage) = usage(attack) {
         remarks.push(remark("usage", usage.into()));
     }
@@ -138,7 +122,7 @@ fn moving(attack: &Attack, view: &View) -> Caption {
 /// Describes a damage that has not taken its whole effect yet.
 fn damaged(attack: &Attack, damage: &Damage, view: &View) -> Caption {
     let trigger = damage.loss.as_ref().map_or("", |loss| &loss.trigger);
-    if attack.stage == Stage::Loss {
+    if attack.phase == Phase::Loss {
         let sentence = format!("Watch what happens to {}.", damage.subject());
         return Caption { lead: lead(None, &sentence, view), remarks: vec![text(&format!("We {trigger}."), view)] };
     }

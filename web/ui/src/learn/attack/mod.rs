@@ -1,6 +1,6 @@
 //! "Make it lie": an attack in the [`Player`] of the course.
 //!
-//! The [`Stage`] of the attack chooses the `caption`, the `buttons` and the picture. The picture has the ring and the
+//! The [`Phase`] of the attack chooses the `caption`, the `buttons` and the picture. The picture has the ring and the
 //! logs of the lessons, except that the card of a `decision` takes the place of the ring. `tools` fills the tray while
 //! the attack is open.
 
@@ -26,7 +26,7 @@ use crate::learn::player::{Player, pictures};
 use crate::picture::stage::CAPTION;
 use crate::picture::words::Words;
 use crate::state::learn::attack::ledger::Ledger;
-use crate::state::learn::attack::{Attack, Stage};
+use crate::state::learn::attack::{Attack, Phase};
 use crate::state::{Dispatch, Pointed, Selection, State, use_dispatch};
 use crate::widgets::drop::drop_down;
 
@@ -60,10 +60,10 @@ fn AttackPlayer(Props { state, attack }: &Props) -> Html {
     let dispatch = use_dispatch();
     let picture = use_picture(state, attack);
 
-    // Each stage has other buttons. If the pressed one has disappeared, the keyboard continues at the caption.
-    use_effect_with((attack.stage, attack.step, attack.is_over, attack.moves.0.len()), |_| recover(CAPTION));
+    // Each phase has other buttons. If the pressed one has disappeared, the keyboard continues at the caption.
+    use_effect_with((attack.phase, attack.step, attack.is_over, attack.moves.0.len()), |_| recover(CAPTION));
 
-    let is_open = attack.stage == Stage::Open;
+    let is_open = attack.phase == Phase::Open;
     let tray = if is_open {
         html! { <Tools attack={attack.clone()} view={Rc::clone(&state.run.view)} /> }
     } else {
@@ -77,7 +77,7 @@ fn AttackPlayer(Props { state, attack }: &Props) -> Html {
     );
 
     // The card of a decision has its own count.
-    let meter = if attack.stage == Stage::Decision { None } else { state.run.headline.meter.as_deref().cloned() };
+    let meter = if attack.phase == Phase::Decision { None } else { state.run.headline.meter.as_deref().cloned() };
     let player = Player {
         name: "Attack".to_owned(),
         class,

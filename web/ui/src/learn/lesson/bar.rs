@@ -9,7 +9,7 @@ use crate::common::header::{Tab, places};
 use crate::common::questions::questions_button;
 use crate::common::share::share;
 use crate::facts::progress::{EXAM, EXERCISES, LESSONS};
-use crate::state::learn::lesson::{Learning, Taught};
+use crate::state::learn::lesson::{Learning, LessonState};
 use crate::state::use_dispatch;
 use crate::widgets::drop::drop_down;
 
@@ -25,55 +25,55 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn LessonBar(props: &Props) -> Html {
     let dispatch = use_dispatch();
-    let taught = match &*props.learning {
-        Learning::Lesson(taught) => Some(taught),
+    let lesson = match &*props.learning {
+        Learning::Lesson(lesson) => Some(lesson),
         Learning::Loading | Learning::Attack(_) | Learning::Task { .. } => None,
     };
     let task = if let Learning::Task { task, .. } = &*props.learning { task.lesson() } else { None };
-    let story = taught.filter(|taught| taught.course().is_none());
+    let story = lesson.filter(|lesson| lesson.course().is_none());
     html! {
         <header class={classes!("bar", "lesson", "teaching", story.map(|_| "story"))}>
             { places(&dispatch, Tab::Learn) }
-            { for taught.map(place) }
-            if let Some(lesson) = task {
+            { for lesson.map(place) }
+            if let Some(number) = task {
                 <p class="place">
-                    <span><span class="wide-only">{ format!("Task {lesson} of {LESSONS} · ") }</span><strong>{ "Try it yourself" }</strong></span>
+                    <span><span class="wide-only">{ format!("Task {number} of {LESSONS} · ") }</span><strong>{ "Try it yourself" }</strong></span>
                 </p>
             }
-            if let Some(taught) = story {
+            if let Some(lesson) = story {
                 <div class="wide-only">{ questions_button(&dispatch) }</div>
-                { drop_down("checks", "Checks", html! { "Checks" }, checks(&taught.lesson)) }
+                { drop_down("checks", "Checks", html! { "Checks" }, checks(&lesson.file)) }
             }
-            if taught.is_some() {
+            if lesson.is_some() {
                 <div class="wide-only">{ drop_down("share", "Share", html! { "Share" }, share(&dispatch)) }</div>
             }
         </header>
     }
 }
 
-fn place(taught: &Taught) -> Html {
-    let name = match taught.number() {
-        0 => match taught.lesson.kind {
+fn place(lesson: &LessonState) -> Html {
+    let name = match lesson.number() {
+        0 => match lesson.file.kind {
             LessonKind::Mistake => "Broken rule",
             LessonKind::Course => "Exercise",
             LessonKind::Scenario | LessonKind::Run => "Scenario",
         }
         .to_owned(),
         number if number >= EXAM => format!("Exercise {} of {EXERCISES}", number - LESSONS),
-        number if taught.scene().is_deeper => format!("Lesson {number} · Go deeper"),
+        number if lesson.scene().is_deeper => format!("Lesson {number} · Go deeper"),
         number => format!("Lesson {number} of {LESSONS}"),
     };
     html! {
         <p class="place">
-            <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ &taught.lesson.title }</strong></span>
-            { dots(taught) }
+            <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ &lesson.file.title }</strong></span>
+            { dots(lesson) }
         </p>
     }
 }
 
 /// Returns the position in the lesson, with a dot for each beat.
-fn dots(taught: &Taught) -> Html {
-    let (beat, count) = (taught.beat + 1, taught.visible_len());
+fn dots(lesson: &LessonState) -> Html {
+    let (beat, count) = (lesson.beat + 1, lesson.visible_len());
     let dots = (1..=count).filter(|_| count <= DOTS_MAX).map(|dot| {
         let class = if dot == beat {
             "here"

@@ -9,30 +9,30 @@ use super::reports::Reports;
 use crate::common::words::{coloured, untranslated_names, with_names};
 use crate::learn::player::{Caption, remark};
 use crate::learn::wording::Wording;
-use crate::state::learn::lesson::{Feedback, Taught, Turn, minutes};
+use crate::state::learn::lesson::{Feedback, LessonState, Turn, minutes};
 use crate::state::learn::tour::Tour;
 use crate::state::{Dispatch, PlaceAction, State, on};
 
-pub(super) fn of_beat(dispatch: &Dispatch, state: &State, taught: &Taught) -> Caption {
-    let Some(beat) = taught.shown() else { return Caption { lead: Html::default(), remarks: Vec::new() } };
+pub(super) fn of_beat(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> Caption {
+    let Some(beat) = lesson.shown() else { return Caption { lead: Html::default(), remarks: Vec::new() } };
     let wording = Wording::of(state);
     let mut remarks = Vec::new();
-    remarks.extend(taught.feedback.as_ref().and_then(|feedback| verdict(feedback, wording)));
-    let has_picked = taught.groups().is_some_and(|([_, voters], size)| voters.len() == size);
-    if let Some(tour) = taught.tour().filter(|_| has_picked && beat.question.is_some()) {
+    remarks.extend(lesson.feedback.as_ref().and_then(|feedback| verdict(feedback, wording)));
+    let has_picked = lesson.groups().is_some_and(|([_, voters], size)| voters.len() == size);
+    if let Some(tour) = lesson.tour().filter(|_| has_picked && beat.question.is_some()) {
         remarks.push(remark("wrong", tour.language().page("overlap").into()));
     } else if let Some(question) = beat.question.as_ref().filter(|question| !question.is_slider()) {
         remarks.push(remark("question", with_names(wording.text(&question.text))));
     }
 
-    let title = match taught.tour() {
+    let title = match lesson.tour() {
         Some(tour) => {
             remarks.extend(broken_rule(tour));
-            taught.begins().then(|| tour.language().page("title"))
+            lesson.begins().then(|| tour.language().page("title"))
         }
         None => {
-            add_remarks_of_lesson(&mut remarks, dispatch, state, taught);
-            title_in_lesson(taught, beat)
+            add_remarks_of_lesson(&mut remarks, dispatch, state, lesson);
+            title_in_lesson(lesson, beat)
         }
     };
 
@@ -76,57 +76,57 @@ fn broken_rule(tour: Tour<'_>) -> Option<Html> {
 }
 
 /// Returns the source of a scenario or the title of a scene, at their first beat.
-fn title_in_lesson<'a>(taught: &'a Taught, beat: &Beat) -> Option<&'a str> {
-    if taught.lesson.kind == LessonKind::Scenario && taught.begins() {
-        return Some(&taught.lesson.source);
+fn title_in_lesson<'a>(lesson: &'a LessonState, beat: &Beat) -> Option<&'a str> {
+    if lesson.file.kind == LessonKind::Scenario && lesson.begins() {
+        return Some(&lesson.file.source);
     }
     // The remark about the recap takes the title's room.
-    if taught.follows_first_recap() {
+    if lesson.follows_first_recap() {
         return None;
     }
-    let scene = taught.scene();
+    let scene = lesson.scene();
     (!scene.title.is_empty() && scene.path.beats.first() == Some(beat)).then_some(&scene.title)
 }
 
-fn add_remarks_of_lesson(remarks: &mut Vec<Html>, dispatch: &Dispatch, state: &State, taught: &Taught) {
-    if let Some(warning) = taught.warning.as_deref().filter(|_| taught.begins()) {
+fn add_remarks_of_lesson(remarks: &mut Vec<Html>, dispatch: &Dispatch, state: &State, lesson: &LessonState) {
+    if let Some(warning) = lesson.warning.as_deref().filter(|_| lesson.begins()) {
         remarks.push(remark("wrong", warning.into()));
     }
-    if taught.follows_first_recap() {
+    if lesson.follows_first_recap() {
         remarks.push(remark("source", "The recap of the tour is skipped. Back shows it.".into()));
     }
-    if taught.is_rewound {
+    if lesson.is_rewound {
         remarks.push(remark("source", "Rewound to the moment before your answer.".into()));
     }
-    if let Some((groups, size)) = taught.groups() {
+    if let Some((groups, size)) = lesson.groups() {
         remarks.push(remark("marked", marks(groups, size, state.run.view.servers.len()).into()));
     }
-    if taught.offers_deeper() {
-        remarks.push(go_deeper(dispatch, taught));
+    if lesson.offers_deeper() {
+        remarks.push(go_deeper(dispatch, lesson));
     }
 
-    if taught.ends() && taught.course().is_none() && state.lectures.seat.is_none() {
-        remarks.push(end_of_story(taught));
+    if lesson.ends() && lesson.course().is_none() && state.lectures.seat.is_none() {
+        remarks.push(end_of_story(lesson));
     }
 }
 
 /// Offers the optional scenes, with their topics and their length.
-fn go_deeper(dispatch: &Dispatch, taught: &Taught) -> Html {
-    let topics: Vec<&str> = taught.deeper_scenes().map(|scene| scene.title.as_str()).collect();
+fn go_deeper(dispatch: &Dispatch, lesson: &LessonState) -> Html {
+    let topics: Vec<&str> = lesson.deeper_scenes().map(|scene| scene.title.as_str()).collect();
     let onclick = on(dispatch, PlaceAction::Learn(Turn::Deeper));
     html! {
         <span class="deeper">
             <button type="button" class="ask-why" title="Go deeper (d)" aria-keyshortcuts="d" {onclick}>{ "Go deeper" }</button>
-            { format!(" Optional, {} min", minutes(taught.deeper_scenes())) }
+            { format!(" Optional, {} min", minutes(lesson.deeper_scenes())) }
             <span class="wide-only">{ ": " }{ untranslated_names(&topics.join(" · ")) }</span>
         </span>
     }
 }
 
 /// Says that a story is over. The story of a broken rule links to the reports of that mistake.
-fn end_of_story(taught: &Taught) -> Html {
-    let made = taught.lesson.run.setup.raft.mistakes;
-    let mistake = Mistake::ALL.into_iter().find(|&one| taught.lesson.kind == LessonKind::Mistake && made.has(one));
+fn end_of_story(lesson: &LessonState) -> Html {
+    let made = lesson.file.run.setup.raft.mistakes;
+    let mistake = Mistake::ALL.into_iter().find(|&one| lesson.file.kind == LessonKind::Mistake && made.has(one));
     html! {
         <span class="source">
             { "This story ends here." }

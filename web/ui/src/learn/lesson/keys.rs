@@ -4,15 +4,15 @@ use raftarium_sim::View;
 
 use crate::browser::shape::shape;
 use crate::picture::steps::StepKey;
-use crate::state::learn::lesson::{Taught, Turn};
+use crate::state::learn::lesson::{LessonState, Turn};
 use crate::state::{Action, PanelAction, PlaceAction, PlaybackAction, Selection};
 use crate::widgets::key_focus::Focus;
 
 /// Returns the turn for a key in a lesson. The keys of a clicker for presentations are among them.
-pub(crate) fn in_lesson(key: &str, focus: Focus, taught: &Taught) -> Option<Turn> {
+pub(crate) fn in_lesson(key: &str, focus: Focus, lesson: &LessonState) -> Option<Turn> {
     if let Some(step) = StepKey::of(key, focus) {
         return match step {
-            StepKey::ClickerNext if shape().is_for_others() => Some(taught.presented()),
+            StepKey::ClickerNext if shape().is_for_others() => Some(lesson.presented()),
             StepKey::Next | StepKey::ClickerNext => Some(Turn::Next),
             StepKey::Back | StepKey::ClickerBack => Some(Turn::Back),
         };

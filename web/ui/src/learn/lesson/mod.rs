@@ -27,7 +27,7 @@ use crate::learn::wording::Wording;
 use crate::picture::stage::CAPTION;
 use crate::picture::steps::{StepBar, StepButton};
 use crate::picture::words::Words;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 use crate::state::learn::tour::Tour;
 use crate::state::{Activity, Dispatch, State, use_dispatch};
 
@@ -62,7 +62,7 @@ pub(crate) fn Lesson(props: &Props) -> Html {
     use_reading_place(activity, Wording::of(state));
 
     let player = match activity {
-        Activity::Watching(taught) => beat(&dispatch, props, &calm, taught, cluster),
+        Activity::Watching(lesson) => beat(&dispatch, props, &calm, lesson, cluster),
         Activity::Playing(task) => {
             Player { now: state.playback.now, ..task::player(&dispatch, &calm, task, &hint, cluster) }
         }
@@ -72,41 +72,41 @@ pub(crate) fn Lesson(props: &Props) -> Html {
 }
 
 /// Fills the player with the current beat. `cluster` has the ring and the logs.
-fn beat(dispatch: &Dispatch, props: &Props, calm: &State, taught: &Taught, cluster: Html) -> Player {
+fn beat(dispatch: &Dispatch, props: &Props, calm: &State, lesson: &LessonState, cluster: Html) -> Player {
     let (state, wording) = (&*props.state, Wording::of(&props.state));
 
-    let mut caption = caption::of_beat(dispatch, state, taught);
+    let mut caption = caption::of_beat(dispatch, state, lesson);
     caption.remarks.extend(state.notice.as_deref().map(notice));
 
-    let data = taught.tour().is_none().then(|| data::data(state, &calm.run.view));
+    let data = lesson.tour().is_none().then(|| data::data(state, &calm.run.view));
     let picture = match &props.picture {
         Some(picture) => picture.clone(),
-        None if taught.is_text_only() => Html::default(),
+        None if lesson.is_text_only() => Html::default(),
         None => pictures(html! { <>{ cluster }{ data }{ props.beside.clone() }</> }),
     };
 
     let tray = html! {
         <>
-            if let Some((question, chosen)) = taught.slider() {
+            if let Some((question, chosen)) = lesson.slider() {
                 { slider::slider(dispatch, question, chosen) }
             }
-            { answers::answers(dispatch, taught, &state.run.view, wording) }
-            { steps::exits(dispatch, state, taught) }
+            { answers::answers(dispatch, lesson, &state.run.view, wording) }
+            { steps::exits(dispatch, state, lesson) }
             { props.below.clone() }
         </>
     };
 
     Player {
         name: wording.page("explanation", "Lesson").to_owned(),
-        class: classes(state, taught),
+        class: classes(state, lesson),
         now: state.playback.now,
         caption,
         caption_name: wording.page("text", "Text").to_owned(),
-        meter: if props.picture.is_none() { meter(calm, taught) } else { None },
+        meter: if props.picture.is_none() { meter(calm, lesson) } else { None },
         words: wording.picture(),
         picture,
         tray,
-        steps: steps::step_bar(dispatch, state, taught),
+        steps: steps::step_bar(dispatch, state, lesson),
     }
 }
 
@@ -128,28 +128,28 @@ fn loading(state: &State, cluster: Html) -> Player {
     }
 }
 
-fn classes(state: &State, taught: &Taught) -> Classes {
-    let has_ended = taught.shown().is_some_and(|beat| state.playback.now >= beat.until);
+fn classes(state: &State, lesson: &LessonState) -> Classes {
+    let has_ended = lesson.shown().is_some_and(|beat| state.playback.now >= beat.until);
     classes!(
         state.playback.playing.then_some("playing"),
         // The run of a settled cluster plays on, so `playing` doesn't tell whether the beat's own motion is over.
         has_ended.then_some("ended"),
-        taught.is_exercise().then_some("exercise"),
-        taught.is_text_only().then_some("text-only"),
-        taught.tour().is_some_and(Tour::breaks_a_rule).then_some("not-raft"),
+        lesson.is_exercise().then_some("exercise"),
+        lesson.is_text_only().then_some("text-only"),
+        lesson.tour().is_some_and(Tour::breaks_a_rule).then_some("not-raft"),
     )
 }
 
 /// Shows each new caption from its top. If the pressed button has disappeared, the keyboard continues at the caption.
 #[hook]
 fn use_reading_place(activity: Activity<'_>, wording: Wording<'_>) {
-    let taught = if let Activity::Watching(taught) = activity { Some(taught) } else { None };
-    let says = taught.and_then(Taught::shown).map(|beat| beat.says.clone());
+    let lesson = if let Activity::Watching(lesson) = activity { Some(lesson) } else { None };
+    let says = lesson.and_then(LessonState::shown).map(|beat| beat.says.clone());
     use_effect_with(says, |_| _ = element(CAPTION).inspect(|caption| caption.set_scroll_top(0)));
 
     // The tour's first screen leaves the focus alone, because a page that has the tour in a frame would scroll there.
     let may_focus = use_mut_ref(|| wording.tour().is_none());
-    let buttons = taught.map(|taught| (taught.beat, taught.question().is_some(), taught.card));
+    let buttons = lesson.map(|lesson| (lesson.beat, lesson.question().is_some(), lesson.card));
     let step = if let Activity::Playing(task) = activity { Some(task.step_id()) } else { None };
     use_effect_with((buttons, step), move |_| {
         if may_focus.replace(true) {

@@ -11,7 +11,7 @@ use crate::facts::progress::{EXERCISES, LESSONS};
 use crate::learn::player::{icon_button, play_button};
 use crate::learn::wording::Wording;
 use crate::picture::steps::{Position, Scrubber, StepBar, StepButton, Weight};
-use crate::state::learn::lesson::{Taught, Turn};
+use crate::state::learn::lesson::{LessonState, Turn};
 use crate::state::learn::teaching::Teaching;
 use crate::state::{Dispatch, PanelAction, PlaceAction, PlaybackAction, State, on};
 use crate::widgets::icon::Picture;
@@ -19,28 +19,28 @@ use crate::widgets::icon::Picture;
 /// The number of the last exercise of the exam.
 const LAST_EXERCISE: u32 = LESSONS + EXERCISES;
 
-pub(super) fn step_bar(dispatch: &Dispatch, state: &State, taught: &Taught) -> StepBar {
-    let is_tour = taught.tour().is_some();
-    let has_nothing_before = is_tour && taught.begins() && state.lectures.seat.is_none();
+pub(super) fn step_bar(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> StepBar {
+    let is_tour = lesson.tour().is_some();
+    let has_nothing_before = is_tour && lesson.begins() && state.lectures.seat.is_none();
     let mut bar = StepBar::new(StepButton::back((!has_nothing_before).then(|| turn(dispatch, Turn::Back))));
 
     // The last screen of the tour shows no cluster.
-    if !(is_tour && taught.ends()) {
-        bar.extras = motion(dispatch, state, taught);
+    if !(is_tour && lesson.ends()) {
+        bar.extras = motion(dispatch, state, lesson);
     }
-    bar.position = (!is_tour).then(|| position(taught));
+    bar.position = (!is_tour).then(|| position(lesson));
 
     // The button always works, but doesn't invite the reader before the event is over. The tour's start has nothing to miss.
-    let next = main_button(dispatch, state, taught);
+    let next = main_button(dispatch, state, lesson);
     let is_early = state.playback.awaits_event() && !has_nothing_before;
     bar.next = Some(if is_early { next.plain() } else { next });
     bar
 }
 
 /// Returns Play, the slider and Again.
-fn motion(dispatch: &Dispatch, state: &State, taught: &Taught) -> Vec<Html> {
+fn motion(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> Vec<Html> {
     let wording = Wording::of(state);
-    let Some(beat) = taught.shown() else { return Vec::new() };
+    let Some(beat) = lesson.shown() else { return Vec::new() };
 
     let label = wording.page("moment", "Progress of this step").to_owned();
     let onseek = dispatch.reform(|at: Instant| PlaybackAction::PauseAt(at).into());
@@ -49,27 +49,27 @@ fn motion(dispatch: &Dispatch, state: &State, taught: &Taught) -> Vec<Html> {
         return vec![scrubber];
     }
 
-    let play = if taught.moves() || taught.runs_on_at(state.playback.now) {
+    let play = if lesson.moves() || lesson.runs_on_at(state.playback.now) {
         play_button(dispatch, state.playback.playing, wording)
     } else {
         icon_button("play", Picture::Play, wording.page("play", "Play"), None)
     };
-    let replay = taught.moves().then(|| turn(dispatch, Turn::Again));
+    let replay = lesson.moves().then(|| turn(dispatch, Turn::Again));
     vec![play, scrubber, icon_button("again", Picture::Again, wording.page("again", "Again"), replay)]
 }
 
 /// Returns the button that leads to the next new thing. Its label says what it does, unless that is the next beat.
-fn main_button(dispatch: &Dispatch, state: &State, taught: &Taught) -> StepButton {
+fn main_button(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> StepButton {
     let wording = Wording::of(state);
     let next = StepButton::next(Some(turn(dispatch, Turn::Next)));
 
-    if let Some(question) = taught.question() {
-        let needs_answer = taught.is_test() || state.lectures.seat.is_some() && taught.asks_in_lecture();
+    if let Some(question) = lesson.question() {
+        let needs_answer = lesson.is_test() || state.lectures.seat.is_some() && lesson.asks_in_lecture();
         return if needs_answer { StepButton::next(None) } else { past_question(next, question, wording) };
     }
-    if !taught.ends() {
+    if !lesson.ends() {
         return match wording.tour() {
-            Some(tour) if taught.begins() => next.labelled(tour.language().page("start")),
+            Some(tour) if lesson.begins() => next.labelled(tour.language().page("start")),
             _ => next,
         };
     }
@@ -77,15 +77,15 @@ fn main_button(dispatch: &Dispatch, state: &State, taught: &Taught) -> StepButto
     if let Some(label) = state.lectures.next_in_lecture() {
         return next.labelled(&label);
     }
-    match taught.following(&state.visitor.progress) {
+    match lesson.following(&state.visitor.progress) {
         Some(Station::Task(_)) => next.labelled("Try it yourself"),
         Some(station) => next.labelled(wording.page("continue", &station.label())),
-        None if taught.number() == LAST_EXERCISE => {
+        None if lesson.number() == LAST_EXERCISE => {
             StepButton::next(Some(on(dispatch, PanelAction::ShowResult(true)))).labelled("Your result")
         }
-        None if taught.course().is_some() => next.labelled("Next exercise"),
-        None if taught.place.is_none() => StepButton::next(None),
-        None => match &taught.next_title {
+        None if lesson.course().is_some() => next.labelled("Next exercise"),
+        None if lesson.place.is_none() => StepButton::next(None),
+        None => match &lesson.next_title {
             Some(title) => next.labelled(&format!("Next: {title}")),
             None => next.labelled("More questions"),
         },
@@ -103,38 +103,38 @@ fn past_question(next: StepButton, question: &Question, wording: Wording<'_>) ->
 }
 
 /// Returns the position, with the keys for a presenter. Only a projector shows it, because the header is hidden there.
-fn position(taught: &Taught) -> Position {
+fn position(lesson: &LessonState) -> Position {
     let note = html! {
-        if taught.question().is_some() {
+        if lesson.question().is_some() {
             <span>{ "answer: 1, 2 … · reveal: b" }</span>
-        } else if taught.offers_deeper() {
+        } else if lesson.offers_deeper() {
             <span>{ "go deeper: b" }</span>
-        } else if !taught.ends() {
+        } else if !lesson.ends() {
             <span>{ "next: →" }</span>
         }
     };
-    Position { step: taught.beat + 1, count: taught.visible_len(), note }
+    Position { step: lesson.beat + 1, count: lesson.visible_len(), note }
 }
 
 /// Returns the further ways on from the end of an exercise or a story. A lesson of the course has only the main button.
-pub(super) fn exits(dispatch: &Dispatch, state: &State, taught: &Taught) -> Option<Html> {
-    let is_on_path = taught.following(&state.visitor.progress).is_some();
-    if !taught.ends() || is_on_path || state.lectures.next_in_lecture().is_some() {
+pub(super) fn exits(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> Option<Html> {
+    let is_on_path = lesson.following(&state.visitor.progress).is_some();
+    if !lesson.ends() || is_on_path || state.lectures.next_in_lecture().is_some() {
         return None;
     }
 
     let mut exits = Vec::new();
-    if taught.own.is_some() && !taught.given.is_empty() {
+    if lesson.own.is_some() && !lesson.given.is_empty() {
         exits.push(button("Send your result", Weight::Primary, on(dispatch, PanelAction::Teach(Some(Teaching::Send)))));
     }
-    if !taught.is_text_only() {
+    if !lesson.is_text_only() {
         exits.push(button("Try it in the lab", Weight::Plain, turn(dispatch, Turn::Lab)));
     }
 
     Some(html! {
         <>
             <div class="exits">{ for exits }</div>
-            if taught.number() == LAST_EXERCISE {
+            if lesson.number() == LAST_EXERCISE {
                 { onward(dispatch) }
             }
         </>

@@ -30,8 +30,8 @@ pub(super) fn Stop(props: &StopProps) -> Html {
 }
 
 async fn chapter_of(place: &Wanted) -> Option<String> {
-    let taught = load(place).await.ok()?;
-    let chapters = taught.tour()?.chapters();
-    let position = chapters.iter().position(|chapter| chapter.beats.contains(&taught.beat))?;
+    let lesson = load(place).await.ok()?;
+    let chapters = lesson.tour()?.chapters();
+    let position = chapters.iter().position(|chapter| chapter.beats.contains(&lesson.beat))?;
     Some(format!(" · chapter {} of {}", position + 1, chapters.len()))
 }

@@ -22,7 +22,7 @@ pub(super) fn meter(state: &State, wording: Wording<'_>) -> Option<Meter> {
 /// Returns the sentence about the displayed moment. `None` until the learner has acted.
 pub(super) fn sentence(state: &State, wording: Wording<'_>) -> Option<Html> {
     let (headline, view) = (&state.run.headline, &state.run.view);
-    let begins = wording.tour().and_then(|tour| tour.taught.shown()).map_or(Instant::ZERO, |beat| beat.until);
+    let begins = wording.tour().and_then(|tour| tour.lesson.shown()).map_or(Instant::ZERO, |beat| beat.until);
     let has_acted = state.commands_so_far().last().is_some_and(|last| last.at > begins);
     if !has_acted {
         return None;

@@ -32,9 +32,9 @@ pub(super) fn bar(dispatch: &Dispatch, tour: Tour<'_>, offered: Option<&Language
 }
 
 fn chapter_button(dispatch: &Dispatch, tour: Tour<'_>, Chapter { name, beats }: &Chapter) -> Html {
-    let seen = (tour.taught.beat + 1).clamp(beats.start, beats.end) - beats.start;
+    let seen = (tour.lesson.beat + 1).clamp(beats.start, beats.end) - beats.start;
     let style = format!("--seen:{}%", seen * 100 / beats.len().max(1));
-    let current = beats.contains(&tour.taught.beat).then_some("step");
+    let current = beats.contains(&tour.lesson.beat).then_some("step");
     let onclick = tour.at(name).map(|start| on(dispatch, OpenAction::OpenTour(Box::new(start))));
     let title = tour.language().chapter(name);
 

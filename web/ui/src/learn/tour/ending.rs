@@ -13,7 +13,7 @@ use crate::picture::primer::Primer;
 use crate::picture::words::Word;
 use crate::state::learn::lesson::Turn;
 use crate::state::learn::tour::Language;
-use crate::state::{About, Dispatch, NoticeAction, PlaceAction, latest, on, use_dispatch};
+use crate::state::{About, Dispatch, NoticeAction, PlaceAction, on, use_dispatch};
 
 const PAPER: &str = "https://raft.github.io/raft.pdf";
 
@@ -111,7 +111,7 @@ pub(super) fn ways_on(dispatch: &Dispatch, language: &Language) -> Html {
 
     html! {
         <div class="exits">
-            <CopyLink label={language.page("copy").to_owned()} done={language.page("copied").to_owned()} />
+            <CopyLink label={language.page("copy").to_owned()} done={language.page("copied").to_owned()} language={language.tag.clone()} />
             { way("lab", on(dispatch, PlaceAction::Learn(Turn::Lab))) }
             <a class="button" href={PAPER} target="_blank" rel="noreferrer">{ label("paper") }</a>
         </div>
@@ -122,6 +122,8 @@ pub(super) fn ways_on(dispatch: &Dispatch, language: &Language) -> Html {
 struct CopyProps {
     label: AttrValue,
     done: AttrValue,
+    /// The tag of the reader's language.
+    language: AttrValue,
 }
 
 /// Copies the address of the tour's beginning in the reader's language. Without a clipboard, it shows the address.
@@ -131,8 +133,9 @@ fn CopyLink(props: &CopyProps) -> Html {
     let is_copied = use_state_eq(|| false);
     let label = if *is_copied { &props.done } else { &props.label };
 
+    let tag = props.language.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        let Some(link) = latest().place.tour().map(|tour| link_for_others(&tour.language().tag)) else { return };
+        let link = link_for_others(&tag);
         let (dispatch, is_copied, shown) = (dispatch.clone(), is_copied.clone(), link.clone());
         clipboard::copy(&link, move |has_worked| {
             is_copied.set(has_worked);

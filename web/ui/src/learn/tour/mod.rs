@@ -36,7 +36,7 @@ fn TourPage(Props { state }: &Props) -> Html {
     let preferences = use_memo((), |()| preferences());
     use_document_in(&language.tag, language.page("title"));
 
-    let ends = tour.taught.ends();
+    let ends = tour.lesson.ends();
     let picture = ends.then(|| ending::rules(language));
     let below = if ends { ending::ways_on(&dispatch, language) } else { Html::default() };
     html! {

@@ -44,7 +44,7 @@ impl State {
     fn has_run_of(&self, other: &Self) -> bool {
         let learning = [self, other].map(|state| state.place.of_run().learning().map(Rc::as_ref));
         match learning {
-            [Some(Learning::Lesson(own)), Some(Learning::Lesson(other))] => Rc::ptr_eq(&own.lesson, &other.lesson),
+            [Some(Learning::Lesson(own)), Some(Learning::Lesson(other))] => Rc::ptr_eq(&own.file, &other.file),
             [Some(Learning::Attack(own)), Some(Learning::Attack(other))] => Rc::ptr_eq(&own.level, &other.level),
             _ => Rc::ptr_eq(&self.run.timeline, &other.run.timeline),
         }
@@ -180,8 +180,8 @@ impl State {
         (self.panels.selection, self.panels.side, self.panels.why) = (panels.selection, panels.side, panels.why);
         last_run::begin(self.run.timeline.borrow().run());
 
-        if let Some(taught) = self.place.lesson() {
-            taught.note_in(&mut self.visitor.progress);
+        if let Some(lesson) = self.place.lesson() {
+            lesson.note_in(&mut self.visitor.progress);
         }
     }
 

@@ -18,7 +18,7 @@ use crate::facts::tasks::Task;
 use crate::state::address::{self, AHEAD_MAX, Address, Asked};
 use crate::state::lab::whiteboard::Versions;
 use crate::state::learn::questions::Answered;
-use crate::state::place::Told;
+use crate::state::place::ReturnToLesson;
 use crate::state::reopened::Reopened;
 use crate::state::viewpoint::Moment;
 use crate::state::{Extras, Lab, LiveRun, Place, State};
@@ -69,7 +69,7 @@ struct Saved {
     branch: u32,
     branches: Vec<SavedBranch>,
     task: Option<String>,
-    told: Option<Told>,
+    told: Option<ReturnToLesson>,
     replaced: Option<StopId>,
 }
 

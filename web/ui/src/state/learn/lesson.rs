@@ -30,7 +30,7 @@ use crate::picture::primer::Concept;
 use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
 use crate::state::learn::tour::{Guide, TOUR};
-use crate::state::place::Told;
+use crate::state::place::ReturnToLesson;
 use crate::state::{Activity, Entry, Place, Pointed, Selection, Shelf};
 
 /// The content of the page while somebody learns.
@@ -39,20 +39,20 @@ use crate::state::{Activity, Entry, Place, Pointed, Selection, Shelf};
 pub(crate) enum Learning {
     /// A lesson that is being fetched.
     Loading,
-    Lesson(Taught),
+    Lesson(LessonState),
     /// The task after a lesson, and the way back to that lesson if the learner has come from there.
     Task {
         task: Task,
-        told: Option<Rc<Told>>,
+        told: Option<Rc<ReturnToLesson>>,
     },
     Attack(Attack),
 }
 
 /// A lesson and the position in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Taught {
+pub(crate) struct LessonState {
     /// The title and the checks. The beats are in `scenes`.
-    pub(crate) lesson: Rc<Lesson>,
+    pub(crate) file: Rc<Lesson>,
     /// The list and the file name without `.json`, if the lesson comes with the page.
     pub(crate) place: Option<(Shelf, String)>,
     /// The title in the list, without its number.
@@ -124,11 +124,11 @@ pub(crate) enum Turn {
     Return,
 }
 
-impl Taught {
+impl LessonState {
     /// Starts a lesson. A lesson with its `own` text gets the answers that this tab has kept.
     pub(in crate::state) fn new(lesson: Lesson, path: Path, own: Option<Rc<str>>) -> Self {
         Self {
-            lesson: Rc::new(lesson),
+            file: Rc::new(lesson),
             place: None,
             short_title: None,
             next_title: None,
@@ -458,14 +458,14 @@ impl Place {
             None | Some(Learning::Attack(_)) => true,
             Some(Learning::Task { task, .. }) => task.controls().contains(&Control::Write),
             Some(Learning::Loading) => false,
-            Some(Learning::Lesson(taught)) => taught.has_logs(),
+            Some(Learning::Lesson(lesson)) => lesson.has_logs(),
         }
     }
 
     /// Returns the moment at which playback stops by itself.
     pub(crate) fn next_stop(&self) -> Option<Instant> {
         match self.activity() {
-            Activity::Watching(taught) => Some(taught.stop),
+            Activity::Watching(lesson) => Some(lesson.stop),
             Activity::Attacking(attack) => attack.ends(),
             Activity::Exploring | Activity::Waiting | Activity::Playing(_) => None,
         }
@@ -473,20 +473,20 @@ impl Place {
 
     /// Whether the lesson is about the clients' data: they count, or they read.
     pub(crate) fn has_data(&self) -> bool {
-        let Some(taught) = self.lesson() else { return false };
+        let Some(lesson) = self.lesson() else { return false };
         let of_data = |timed: &Timed| {
             matches!(&timed.command, Command::Request { op: Op::Increment { .. } | Op::Read { .. }, .. })
         };
-        taught.scene().path.run.commands.iter().any(of_data)
+        lesson.scene().path.run.commands.iter().any(of_data)
     }
 
     /// Returns the elements that the current beat is about.
     pub(crate) fn focused(&self) -> Vec<String> {
-        let Some(taught) = self.lesson() else { return Vec::new() };
+        let Some(lesson) = self.lesson() else { return Vec::new() };
         let ids = |focus: &Focus| match focus.entry {
             None => Pointed::Server(focus.server).ids(),
             Some(index) => Pointed::Entry(Entry { server: focus.server, index }).ids(),
         };
-        taught.shown().map_or_else(Vec::new, |beat| beat.focus.iter().flat_map(ids).collect())
+        lesson.shown().map_or_else(Vec::new, |beat| beat.focus.iter().flat_map(ids).collect())
     }
 }

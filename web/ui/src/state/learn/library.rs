@@ -172,8 +172,8 @@ mod tests {
     }
 
     fn says(state: &State) -> &str {
-        let Some(taught) = state.place.lesson() else { panic!("a lesson") };
-        &taught.shown().expect("a beat").says
+        let Some(lesson) = state.place.lesson() else { panic!("a lesson") };
+        &lesson.shown().expect("a beat").says
     }
 
     #[test]
@@ -214,8 +214,8 @@ mod tests {
     #[test]
     fn a_mistake_breaks_its_rule_and_correct_servers_do_not() {
         let state = opened(Shelf::Mistakes, "01-commit-earlier-terms", FIGURE_8, None);
-        let Some(taught) = state.place.lesson() else { panic!("a lesson") };
-        let turns = vec![learn(Turn::Next); taught.len() - 1];
+        let Some(lesson) = state.place.lesson() else { panic!("a lesson") };
+        let turns = vec![learn(Turn::Next); lesson.len() - 1];
         let to_the_end = Action::from(PlaybackAction::PauseAt(Instant::from_millis(60_000)));
         let broken = after(after(Rc::clone(&state), turns), [to_the_end.clone()]);
         assert!(state.run.view.violations.is_empty() && broken.run.view.violations.len() == 1);

@@ -1,4 +1,4 @@
-//! Plays the moves and the stages of an attack on the run.
+//! Plays the moves and the phases of an attack on the run.
 
 use std::rc::Rc;
 use std::time::Duration;
@@ -9,9 +9,8 @@ use raftarium_sim::{Command, Run, Shared, World};
 
 use crate::facts::path::Station;
 use crate::state::learn::attack::damage::Damage;
-use crate::state::learn::attack::{Attack, AttackAction, By, OpenedLevel, Prey, Stage};
+use crate::state::learn::attack::{Attack, AttackAction, By, OpenedLevel, Phase, Prey};
 use crate::state::learn::lesson::Learning;
-use crate::state::pace::Text;
 use crate::state::{About, Action, Page, PanelAction, Place, PlaceAction, PlaybackAction, RunAction, Selection, State};
 use crate::widgets::sentence;
 
@@ -77,19 +76,8 @@ impl State {
         }
     }
 
-    /// Returns the simulated time for a frame that takes `real` time. `None` outside of an attack.
-    pub(super) fn frame_of_attack(&mut self, real: Duration) -> Option<Duration> {
-        let (attack, now) = (self.place.attack()?, self.playback.now);
-
-        // Only a sentence that the caption shows needs time to be read.
-        let text = if attack.tells_story() { Text::Headline } else { Text::Caption };
-        let step = self.playback.pace.advance(&self.run, text, now, None, real);
-        Some(attack.adjust(step, now, real))
-    }
-
     /// Carries out an action of the picture as a move: a click on a server, or a line across the network.
-    pub(crate) fn act_in_attack(&mut self, action: Action) {
-        let Some(attack) = self.place.attack() else { return };
+    pub(crate) fn act_in_attack(&mut self, attack: &Attack, action: Action) {
         let what = match action {
             Action::Panel(PanelAction::Select(Selection::Server(id))) => attack.move_on(id, &self.run.view),
             Action::Run(RunAction::Do(Command::Partition { groups })) => {
@@ -135,7 +123,7 @@ impl State {
 
     /// Whether people can make this move now. Tells them if they have used up its tool.
     fn may_strike(&mut self, attack: &Attack, what: &Move) -> bool {
-        if attack.stage != Stage::Open {
+        if attack.phase != Phase::Open {
             return false;
         }
 
@@ -163,7 +151,7 @@ impl State {
         self.place.edit_attack(|attack| if is_lost { attack.miss(prey) } else { attack.waits_for = Some(prey) });
     }
 
-    /// Stops the attack as soon as the cluster has broken its promise, or the stage has reached its end.
+    /// Stops the attack as soon as the cluster has broken its promise, or the phase has reached its end.
     pub(crate) fn judge_attack(&mut self) {
         let Some(attack) = self.place.attack().cloned() else { return };
         if attack.damage.is_none()
@@ -174,7 +162,7 @@ impl State {
 
         if attack.ends().is_some_and(|end| self.playback.now >= end) {
             self.playback.playing = false;
-            self.place.edit_attack(Attack::finish_stage);
+            self.place.edit_attack(Attack::finish_phase);
         } else if let Some(prey) = attack.waits_for {
             self.lose(&attack, prey);
         }
@@ -198,28 +186,28 @@ impl State {
     }
 
     pub(in crate::state) fn step_on(&mut self, attack: &Attack) {
-        match attack.stage {
+        match attack.phase {
             _ if attack.is_finished() => self.leave(attack),
-            Stage::Open => {
+            Phase::Open => {
                 let mut solved = attack.afresh();
                 (solved.moves, solved.by) = (attack.level.solution.clone(), By::Page);
                 self.begin_attack(solved);
-                self.show_end_of(Stage::Before(0));
+                self.show_end_of(Phase::Before(0));
             }
             _ if !attack.is_over => self.skip(attack),
-            Stage::Before(next) => self.play_stage(Stage::Before(next + 1)),
-            Stage::Damage if !attack.has_lied() => self.play_stage(Stage::Loss),
-            Stage::Damage | Stage::Loss => self.switch_rule_on(),
-            Stage::Decision if attack.has_next_step() => self.show_step(attack.step + 1),
-            Stage::Decision | Stage::WithRule => self.play_stage(Stage::WithRule),
+            Phase::Before(next) => self.play_phase(Phase::Before(next + 1)),
+            Phase::Damage if !attack.has_lied() => self.play_phase(Phase::Loss),
+            Phase::Damage | Phase::Loss => self.switch_rule_on(),
+            Phase::Decision if attack.has_next_step() => self.show_step(attack.step + 1),
+            Phase::Decision | Phase::WithRule => self.play_phase(Phase::WithRule),
         }
     }
 
     pub(in crate::state) fn step_back(&mut self, attack: &Attack) {
-        match attack.previous_stage() {
-            _ if attack.stage == Stage::Decision && attack.step > 0 => self.show_step(attack.step - 1),
-            Some(stage) => self.show_end_of(stage),
-            None if attack.stage == Stage::Open => {}
+        match attack.previous_phase() {
+            _ if attack.phase == Phase::Decision && attack.step > 0 => self.show_step(attack.step - 1),
+            Some(phase) => self.show_end_of(phase),
+            None if attack.phase == Phase::Open => {}
             None => self.begin_attack(attack.afresh()),
         }
     }
@@ -235,19 +223,19 @@ impl State {
 
     fn show_step(&mut self, step: usize) {
         self.place.edit_attack(|attack| attack.step = step);
-        self.show_end_of(Stage::Decision);
+        self.show_end_of(Phase::Decision);
     }
 
     /// Shows the decision. Without one, the whole attack plays with the rule on.
     fn switch_rule_on(&mut self) {
         self.place.edit_attack(Attack::find_decision);
         let is_found = self.place.attack().is_some_and(|attack| attack.decision.is_some());
-        self.play_stage(if is_found { Stage::Decision } else { Stage::WithRule });
+        self.play_phase(if is_found { Phase::Decision } else { Phase::WithRule });
     }
 
-    /// Plays a stage from its beginning. With reduced motion, goes to its end.
-    pub(in crate::state) fn play_stage(&mut self, stage: Stage) {
-        self.show_stage(stage, Attack::begins);
+    /// Plays a phase from its beginning. With reduced motion, goes to its end.
+    pub(in crate::state) fn play_phase(&mut self, phase: Phase) {
+        self.show_phase(phase, Attack::begins);
 
         match self.place.attack().cloned() {
             Some(attack) if self.visitor.ease.still => self.skip(&attack),
@@ -255,13 +243,13 @@ impl State {
         }
     }
 
-    fn show_end_of(&mut self, stage: Stage) {
-        self.show_stage(stage, Attack::ends);
+    fn show_end_of(&mut self, phase: Phase) {
+        self.show_phase(phase, Attack::ends);
     }
 
-    /// Shows a stage at the given moment, or else at its end.
-    fn show_stage(&mut self, stage: Stage, moment: fn(&Attack) -> Option<Instant>) {
-        self.place.edit_attack(|attack| (attack.stage, attack.is_over) = (stage, false));
+    /// Shows a phase at the given moment, or else at its end.
+    fn show_phase(&mut self, phase: Phase, moment: fn(&Attack) -> Option<Instant>) {
+        self.place.edit_attack(|attack| (attack.phase, attack.is_over) = (phase, false));
         let Some(attack) = self.place.attack() else { return };
 
         if let (Some(run), Some(at)) = (attack.run(), moment(attack).or_else(|| attack.ends())) {
@@ -273,7 +261,7 @@ impl State {
     pub(in crate::state) fn skip(&mut self, attack: &Attack) {
         let until = attack.end_of_skip(self.playback.now);
         while self.playback.now < until && self.place.can_play() {
-            // Once the damage is known, nothing on the way can stop the stage.
+            // Once the damage is known, nothing on the way can stop the phase.
             let next = if attack.damage.is_some() { until } else { until.min(self.playback.now + GLANCE) };
             self.go(|timeline| timeline.seek(next));
             self.judge_attack();

@@ -8,9 +8,9 @@ use raftarium_sim::{Command, LinkSettings, Request, RequestStatus, Run, Shared};
 
 use crate::facts::tasks::Task;
 use crate::state::address::Address;
-use crate::state::learn::lesson::{Learning, Taught};
+use crate::state::learn::lesson::{Learning, LessonState};
 use crate::state::pace::NEVER;
-use crate::state::place::{Heading, Told};
+use crate::state::place::{Heading, ReturnToLesson};
 use crate::state::{About, Extras, Lab, Place, State};
 
 /// In a narrower range of timeouts, other servers often time out before the first request for their vote arrives.
@@ -19,15 +19,15 @@ const RANGE_MIN: Duration = Duration::from_millis(50);
 impl State {
     /// Continues the run in the lab, from this moment on.
     pub(in crate::state) fn leave_course(&mut self, learning: &Learning) {
-        let taught = match learning {
+        let lesson = match learning {
             Learning::Task { told, .. } => {
                 return self.place = Place::Lab(Lab { told: told.clone(), ..Lab::default() });
             }
             // The tour's clusters stop where their captions end, so its reader gets the lab of a first visit.
-            Learning::Lesson(taught) if taught.tour().is_some() => {
+            Learning::Lesson(lesson) if lesson.tour().is_some() => {
                 return self.open_in_lab(Self::new(Address::FIRST_VISIT.setup(), !self.visitor.ease.still));
             }
-            Learning::Lesson(taught) => Some(taught),
+            Learning::Lesson(lesson) => Some(lesson),
             Learning::Loading | Learning::Attack(_) => None,
         };
         let was_attack = matches!(learning, Learning::Attack(_));
@@ -36,8 +36,8 @@ impl State {
         // The rest of the lesson would disturb the student's own actions.
         let commands = run.commands.into_iter().filter(|timed| timed.at <= now).collect();
         self.open_run(Shared { at: Some(now), ..Run { commands, ..run }.into() }.into(), Extras::default(), false);
-        let is_course = taught.is_some_and(|taught| taught.course().is_some());
-        self.allow_elections(taught);
+        let is_course = lesson.is_some_and(|lesson| lesson.course().is_some());
+        self.allow_elections(lesson);
 
         // The student needs free clients. Those of an attack never rest, and others can wait for a crashed server.
         let is_down = |id| self.run.view.servers.iter().any(|server| server.id == id && server.role.is_none());
@@ -55,22 +55,22 @@ impl State {
     }
 
     /// Returns the way back to the displayed lesson or attack.
-    pub(super) fn way_back(&self) -> Option<Rc<Told>> {
+    pub(super) fn way_back(&self) -> Option<Rc<ReturnToLesson>> {
         let (title, source) = match self.place.learning()?.as_ref() {
-            Learning::Lesson(taught) => (taught.lesson.title.clone(), taught.lesson.source.clone()),
+            Learning::Lesson(lesson) => (lesson.file.title.clone(), lesson.file.source.clone()),
             Learning::Attack(attack) => (attack.level.title.clone(), String::new()),
             Learning::Task { told, .. } => return told.clone(),
             Learning::Loading => return None,
         };
         let link = self.link(None).unwrap_or_default();
-        Some(Rc::new(Told { lesson: Heading { title, source }, stop: self.history.of_run(), link }))
+        Some(Rc::new(ReturnToLesson { lesson: Heading { title, source }, stop: self.history.of_run(), link }))
     }
 
     /// Ends the settings with which a story prevents elections. In the course, these include very slow links,
     /// and timeouts that are too similar to end a split vote.
-    fn allow_elections(&mut self, taught: Option<&Taught>) {
+    fn allow_elections(&mut self, lesson: Option<&LessonState>) {
         let Settings { election_timeout_min, election_timeout_max, heartbeat_interval, .. } = Settings::default();
-        let is_course = taught.and_then(Taught::course).is_some();
+        let is_course = lesson.and_then(LessonState::course).is_some();
         let usual = |id| {
             let own = self.run.with_world(|world| world.settings(id).cloned())?;
             let is_narrow = own.election_timeout_max < own.election_timeout_min + RANGE_MIN;
@@ -112,7 +112,7 @@ mod tests {
             let lesson = Lesson::read(&text).expect("a lesson");
             let place = Some((Shelf::Lessons, name));
             let open = |beat| Opened { place: place.clone(), beat, ..Opened::new(lesson.clone()) };
-            let count = Taught::new(lesson.clone(), lesson.path.clone().expect("beats"), None).len();
+            let count = LessonState::new(lesson.clone(), lesson.path.clone().expect("beats"), None).len();
             (0..count).map(|beat| after(start(), [OpenAction::OpenLesson(Box::new(open(beat))).into()])).collect()
         })
     }

@@ -8,7 +8,7 @@ use crate::state::address::Asked;
 use crate::state::learn::attack::AttackAction;
 use crate::state::learn::lecture::editor::Edit;
 use crate::state::learn::lecture::{Bookmark, Content, FetchPurpose, LecturePosition, Left, Own, Part, Spot};
-use crate::state::learn::lesson::{Learning, Taught, Turn};
+use crate::state::learn::lesson::{Learning, LessonState, Turn};
 use crate::state::learn::practice;
 use crate::state::learn::practice::{PracticeAction, Scope, Verdict};
 use crate::state::{
@@ -42,7 +42,7 @@ impl State {
                     return self.take_seat(seat);
                 }
                 // Going back to the last screen of the tour doesn't finish the tour.
-                OpenAction::OpenTour(taught) if taught.ends() => {
+                OpenAction::OpenTour(lesson) if lesson.ends() => {
                     let progress = Rc::clone(&self.visitor.progress);
                     self.apply(action);
                     self.visitor.progress = progress;
@@ -64,7 +64,7 @@ impl State {
 
         // In a lecture, only an answer or the presenter's key leads on from a question.
         let is_next = action == PlaceAction::Learn(Turn::Next).into();
-        if !(is_next && self.place.lesson().is_some_and(Taught::asks_in_lecture)) {
+        if !(is_next && self.place.lesson().is_some_and(LessonState::asks_in_lecture)) {
             self.apply_and_keep_answer(&seat, action);
         }
     }
@@ -168,9 +168,9 @@ impl State {
 
         // An own lesson remembers answers from outside of the lecture, and would report no new ones.
         if let Place::Learn(learning) = &mut self.place
-            && let Learning::Lesson(taught) = Rc::make_mut(learning)
+            && let Learning::Lesson(lesson) = Rc::make_mut(learning)
         {
-            taught.given.clear();
+            lesson.given.clear();
         }
     }
 
@@ -228,10 +228,10 @@ impl State {
             return Ok(Part::titled(&attack.level.title, Content::Included(Shelf::Attacks, name)));
         }
 
-        if let Some(taught) = self.place.lesson() {
-            let included = taught.place.clone().map(|(shelf, name)| Content::Included(shelf, name));
-            let content = included.or_else(|| taught.own.as_deref().and_then(Own::of_lesson).map(Content::Own));
-            let title = taught.short_title.as_ref().unwrap_or(&taught.lesson.title);
+        if let Some(lesson) = self.place.lesson() {
+            let included = lesson.place.clone().map(|(shelf, name)| Content::Included(shelf, name));
+            let content = included.or_else(|| lesson.own.as_deref().and_then(Own::of_lesson).map(Content::Own));
+            let title = lesson.short_title.as_ref().unwrap_or(&lesson.file.title);
             return Ok(Part::titled(title, content.ok_or("This lesson has no file.")?));
         }
 

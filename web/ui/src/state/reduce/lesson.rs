@@ -10,7 +10,7 @@ use raftarium_sim::whiteboard::Board;
 use raftarium_sim::{Record, RecordId, RequestStatus, Shared, Timeline, TraceEvent};
 
 use crate::facts::names;
-use crate::state::learn::lesson::{Effect, Learning, Taught, Turn};
+use crate::state::learn::lesson::{Effect, Learning, LessonState, Turn};
 use crate::state::pace::caption::Caption;
 use crate::state::{About, Action, Extras, Opened, PanelAction, Place, PlaybackAction, State, Table};
 
@@ -30,16 +30,16 @@ impl State {
         };
 
         let beat = at.map_or(beat, |at| path.beats.iter().rposition(|beat| beat.since <= at).unwrap_or(0));
-        let start = Taught::new(lesson, path, own);
+        let start = LessonState::new(lesson, path, own);
 
         // A number beyond the last beat stands for the end of the lesson, which comes before its optional scenes.
-        let mut taught = start.at(if beat < start.len() { beat } else { start.required_len().saturating_sub(1) });
-        taught.place = place;
-        taught.recap = recap;
-        taught.short_title = title;
-        taught.next_title = next_title;
-        taught.warning = warning.map(Rc::from);
-        self.open_beat(taught);
+        let mut lesson = start.at(if beat < start.len() { beat } else { start.required_len().saturating_sub(1) });
+        lesson.place = place;
+        lesson.recap = recap;
+        lesson.short_title = title;
+        lesson.next_title = next_title;
+        lesson.warning = warning.map(Rc::from);
+        self.open_beat(lesson);
 
         if let Some(at) = at {
             self.playback.playing = false;
@@ -50,8 +50,8 @@ impl State {
     pub(crate) fn turn(&mut self, turn: Turn) {
         match (turn, self.place.learning().cloned().as_deref()) {
             (Turn::Lab, Some(learning)) => self.leave_course(learning),
-            (_, Some(Learning::Lesson(taught))) => {
-                self.carry_out(taught.turn(turn, &self.run.view, &self.visitor.progress));
+            (_, Some(Learning::Lesson(lesson))) => {
+                self.carry_out(lesson, lesson.turn(turn, &self.run.view, &self.visitor.progress));
             }
             (_, Some(Learning::Task { task, .. })) => self.turn_in_task(*task, turn),
             (Turn::Return, None) => self.return_to_lesson(),
@@ -60,20 +60,19 @@ impl State {
     }
 
     /// Handles an action on the picture or the time of a beat. A click on an object gives an answer, or opens a card.
-    pub(super) fn act_in_lesson(&mut self, action: Action) {
-        let Some(taught) = &self.place.lesson().cloned() else { return };
+    pub(super) fn act_in_lesson(&mut self, lesson: &LessonState, action: Action) {
         match action {
             Action::Panel(PanelAction::Select(object)) => {
-                self.carry_out(taught.pick(object, &self.run.view, &self.visitor.progress));
+                self.carry_out(lesson, lesson.pick(object, &self.run.view, &self.visitor.progress));
             }
-            Action::Playback(PlaybackAction::PauseAt(at)) => self.drag_beat(taught, at),
-            Action::Playback(PlaybackAction::PlayOrPause) => self.play_or_pause_beat(taught),
+            Action::Playback(PlaybackAction::PauseAt(at)) => self.drag_beat(lesson, at),
+            Action::Playback(PlaybackAction::PlayOrPause) => self.play_or_pause_beat(lesson),
             _ => {}
         }
     }
 
-    fn carry_out(&mut self, effect: Option<Effect>) {
-        let (Some(effect), Some(before)) = (effect, self.place.lesson()) else { return };
+    fn carry_out(&mut self, before: &LessonState, effect: Option<Effect>) {
+        let Some(effect) = effect else { return };
         if let Effect::Open(next) = &effect
             && (next.feedback.is_some() || next.given != before.given)
         {
@@ -90,42 +89,42 @@ impl State {
 
     /// Opens the run of a beat, and plays the beat. Whatever the reader has skipped of the previous beat is not shown,
     /// because it would contradict the new caption.
-    pub(super) fn open_beat(&mut self, mut taught: Taught) {
-        let (Some(run), Some(&Beat { from, until, .. })) = (taught.run_of_beat(), taught.shown()) else { return };
+    pub(super) fn open_beat(&mut self, mut lesson: LessonState) {
+        let (Some(run), Some(&Beat { from, until, .. })) = (lesson.run_of_beat(), lesson.shown()) else { return };
         match Self::open(run, false) {
             Ok(mut fresh) => {
                 // The run of an early beat lacks the later commands, which decide the table of the whole scene.
-                fresh.panels.table = Table::of(&taught.scene().path.run);
+                fresh.panels.table = Table::of(&lesson.scene().path.run);
                 self.replace_by(fresh);
             }
             Err(error) => return self.complain(About::Address, format!("The lesson cannot be shown: {error}.")),
         }
 
         // The message of a card may have arrived by now, so look for it where the lesson asked for it.
-        if let Some(asking) = taught.asking_beat() {
+        if let Some(asking) = lesson.asking_beat() {
             self.go(|timeline| timeline.seek(asking.until));
         }
-        taught.card = taught.first_card(&self.run.view);
+        lesson.card = lesson.first_card(&self.run.view);
 
         let mut ending = self.run.timeline.borrow().clone();
         ending.seek(from);
-        self.playback.pace.caption = Caption::new(&plain(taught.caption()), &mut ending, until);
-        taught.begin(&ending.view());
+        self.playback.pace.caption = Caption::new(&plain(lesson.caption()), &mut ending, until);
+        lesson.begin(&ending.view());
         let is_still = self.visitor.ease.still;
-        taught.stop = if !is_still && taught.may_run_on() && is_settled(ending) { until + RUNNING_ON } else { until };
+        lesson.stop = if !is_still && lesson.may_run_on() && is_settled(ending) { until + RUNNING_ON } else { until };
 
-        let is_challenge = taught.challenge.is_some();
+        let is_challenge = lesson.challenge.is_some();
         self.go(|timeline| timeline.seek(if is_still || is_challenge { until } else { from }));
-        self.playback.playing = !is_still && (is_challenge || self.playback.now < taught.stop);
+        self.playback.playing = !is_still && (is_challenge || self.playback.now < lesson.stop);
 
         self.notice = None;
-        taught.note_in(&mut self.visitor.progress);
-        self.place = Place::learn(Learning::Lesson(taught));
+        lesson.note_in(&mut self.visitor.progress);
+        self.place = Place::learn(Learning::Lesson(lesson));
     }
 
     /// Shows a moment of the current beat.
-    fn drag_beat(&mut self, taught: &Taught, at: Instant) {
-        let Some(at) = taught.shown().map(|beat| at.clamp(beat.from, beat.until)) else { return };
+    fn drag_beat(&mut self, lesson: &LessonState, at: Instant) {
+        let Some(at) = lesson.shown().map(|beat| at.clamp(beat.from, beat.until)) else { return };
 
         self.playback.playing = false;
         self.playback.pace.attend();
@@ -133,11 +132,11 @@ impl State {
     }
 
     /// Pauses the current beat, or plays the rest of it. A beat that has ended begins again.
-    fn play_or_pause_beat(&mut self, taught: &Taught) {
-        if self.playback.playing || taught.runs_on_at(self.playback.now) {
+    fn play_or_pause_beat(&mut self, lesson: &LessonState) {
+        if self.playback.playing || lesson.runs_on_at(self.playback.now) {
             self.playback.playing = !self.playback.playing;
         } else {
-            self.drag_beat(taught, Instant::ZERO);
+            self.drag_beat(lesson, Instant::ZERO);
             self.playback.playing = true;
         }
     }

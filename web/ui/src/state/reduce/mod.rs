@@ -107,13 +107,13 @@ impl State {
 
     /// Gives an action the meaning that it has in the open place.
     pub(in crate::state) fn apply(&mut self, action: Action) {
-        match self.place.activity() {
+        match self.place.clone().activity() {
             Activity::Exploring => self.apply_to_part(action),
             _ if action.is_same_everywhere() => self.apply_to_part(action),
             Activity::Waiting => {}
-            Activity::Watching(_) => self.act_in_lesson(action),
+            Activity::Watching(lesson) => self.act_in_lesson(lesson, action),
             Activity::Playing(task) => self.act_in_task(task, action),
-            Activity::Attacking(_) => self.act_in_attack(action),
+            Activity::Attacking(attack) => self.act_in_attack(attack, action),
         }
     }
 

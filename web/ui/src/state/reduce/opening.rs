@@ -51,7 +51,7 @@ impl State {
             OpenAction::Want(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
             OpenAction::CannotFetch(why) => self.give_up_fetching(why),
             OpenAction::OpenLesson(opened) => self.open_lesson(*opened),
-            OpenAction::OpenTour(taught) => self.open_beat(*taught),
+            OpenAction::OpenTour(lesson) => self.open_beat(*lesson),
             OpenAction::OpenLevel(opened) => self.open_level(*opened),
             OpenAction::OpenQuestion(answered, loaded) => super::questions::open(self, answered, loaded),
             OpenAction::TakeOffer => self.take_offer(),

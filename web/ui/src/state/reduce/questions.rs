@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 use crate::state::learn::questions::{Answered, Loaded};
 use crate::state::{Dialog, Shelf, State, Wanted};
 
@@ -24,7 +24,7 @@ pub(super) fn open(state: &mut State, answered: Rc<Answered>, loaded: Loaded) {
         }
         Loaded::Story(opened) => {
             state.open_lesson(*opened);
-            if let Some(end) = state.place.lesson().and_then(Taught::shown).map(|beat| beat.until) {
+            if let Some(end) = state.place.lesson().and_then(LessonState::shown).map(|beat| beat.until) {
                 state.playback.playing = false;
                 state.go(|timeline| timeline.seek(end));
             }

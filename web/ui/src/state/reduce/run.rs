@@ -39,12 +39,16 @@ impl State {
         let before = Rc::clone(&self.run.view);
 
         self.playback.pace.follow(self.panels.side);
-        let text = match self.place.activity() {
-            Activity::Exploring => Text::Headline,
-            Activity::Playing(_) | Activity::Attacking(_) => Text::BelowGoal,
-            Activity::Waiting | Activity::Watching(_) => Text::Caption,
+        let step = match self.place.activity() {
+            Activity::Exploring => self.playback.frame(&self.run, Text::Headline, real),
+            Activity::Playing(_) => self.playback.frame(&self.run, Text::BelowGoal, real),
+            Activity::Waiting | Activity::Watching(_) => self.playback.frame(&self.run, Text::Caption, real),
+            Activity::Attacking(attack) => {
+                // Only a sentence that the caption shows needs time to be read.
+                let text = if attack.tells_story() { Text::BelowGoal } else { Text::Caption };
+                attack.adjust(self.playback.frame(&self.run, text, real), self.playback.now, real)
+            }
         };
-        let step = self.frame_of_attack(real).unwrap_or_else(|| self.playback.frame(&self.run, text, real));
         self.go_on(stop.map_or(step, |stop| step.min(stop.since(self.playback.now))));
         self.panels_age += real.min(super::FRAME_AGE_MAX);
 
@@ -161,8 +165,7 @@ impl State {
         self.playback.end = self.run.timeline.borrow().end();
 
         let new = self.news_since(RecordId(before as u64), &headline);
-        // The tour tells its own events, in the reader's language and with the terms that it has explained.
-        if !new.is_empty() && self.place.tour().is_none() {
+        if !new.is_empty() {
             self.news = Rc::new(News { number: self.news.number + 1, told: new });
         }
         self.lead_on();
@@ -174,6 +177,17 @@ impl State {
         if end <= first {
             return Vec::new();
         }
+
+        // Screen readers also read each new caption, so the news must not repeat it.
+        let headline = &self.run.headline.line;
+        let caption_tells = match self.place.activity() {
+            Activity::Exploring => false,
+            // The text of a lesson tells what is under way. The tour tells everything, with the terms that it has explained.
+            Activity::Watching(lesson) if lesson.tour().is_none() => headline.topic == Topic::Running,
+            Activity::Waiting | Activity::Watching(_) | Activity::Playing(_) | Activity::Attacking(_) => {
+                return Vec::new();
+            }
+        };
         let (story, timeline) = (self.run.story(), self.run.timeline.borrow());
 
         let mut news = Vec::new();
@@ -184,17 +198,11 @@ impl State {
             news.extend(steps.map(|record| Sentence::of_step(&record.what, text(record))));
         }
 
-        // An attack tells its damage in its own words.
-        if self.place.attack().is_none() {
-            let broken = story.finished().filter(|line| line.topic == Topic::Broken && line.record >= first);
-            news.extend(broken.map(|line| Sentence::new(Weight::First, line.text.clone())));
-        }
+        let broken = story.finished().filter(|line| line.topic == Topic::Broken && line.record >= first);
+        news.extend(broken.map(|line| Sentence::new(Weight::First, line.text.clone())));
 
-        // The text of a lesson tells what is under way.
-        let headline = &self.run.headline.line;
-        let is_told = self.run.foreign.is_none() && (headline.topic != Topic::Running || !self.place.is_learn());
         let text = new_part(headline, before);
-        if is_told && !text.is_empty() {
+        if self.run.foreign.is_none() && !caption_tells && !text.is_empty() {
             news.push(Sentence::new(Weight::of(headline.topic), text.to_owned()));
         }
 

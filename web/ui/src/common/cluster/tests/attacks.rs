@@ -3,11 +3,11 @@
 use raftarium_sim::levels::{Level, Move};
 
 use super::*;
-use crate::state::learn::attack::{Attack, AttackAction, OpenedLevel, Stage};
+use crate::state::learn::attack::{Attack, AttackAction, OpenedLevel, Phase};
 
 /// An attack that nobody wins plays for ever, so the viewer watches each of its moves for this many frames.
 const FRAMES_PER_MOVE: usize = 300;
-/// Every other stage must end by itself within 20 seconds.
+/// Every other phase must end by itself within 20 seconds.
 const FRAMES_MAX: usize = 600;
 
 fn attack(state: &State) -> &Attack {
@@ -28,9 +28,9 @@ fn attacks() -> Vec<Rc<State>> {
 }
 
 impl Viewer {
-    /// Watches the displayed stage until it stops, but for at most this many frames.
-    fn watch_stage(&mut self, mut state: Rc<State>, frames: usize) -> Rc<State> {
-        // Each stage has its own run, and two runs share the IDs of their packets.
+    /// Watches the displayed phase until it stops, but for at most this many frames.
+    fn watch_phase(&mut self, mut state: Rc<State>, frames: usize) -> Rc<State> {
+        // Each phase has its own run, and two runs share the IDs of their packets.
         self.seen.clear();
         self.missed.clear();
 
@@ -38,7 +38,7 @@ impl Viewer {
         for _ in 0..frames {
             // The card of a decision takes the place of the ring.
             if checked.replace(state.page_version) != Some(state.page_version)
-                && attack(&state).stage != Stage::Decision
+                && attack(&state).phase != Phase::Decision
             {
                 self.check_attack(&state);
             }
@@ -65,8 +65,8 @@ impl Viewer {
             }
         }
 
-        let Attack { level, stage, .. } = attack(state);
-        self.flaws.extend(flaws.into_iter().map(|flaw| format!("{}, {stage:?}: {flaw}", level.title)));
+        let Attack { level, phase, .. } = attack(state);
+        self.flaws.extend(flaws.into_iter().map(|flaw| format!("{}, {phase:?}: {flaw}", level.title)));
     }
 }
 
@@ -74,10 +74,10 @@ impl Viewer {
 fn every_frame_of_the_solutions_is_true() {
     let mut viewer = Viewer::default();
     for opened in attacks() {
-        let mut state = viewer.watch_stage(opened, FRAMES_PER_MOVE);
+        let mut state = viewer.watch_phase(opened, FRAMES_PER_MOVE);
         while !attack(&state).is_finished() {
-            state = viewer.watch_stage(pressed(state, AttackAction::Next), FRAMES_MAX);
-            assert!(attack(&state).is_over, "{}: {:?}", attack(&state).level.title, attack(&state).stage);
+            state = viewer.watch_phase(pressed(state, AttackAction::Next), FRAMES_MAX);
+            assert!(attack(&state).is_over, "{}: {:?}", attack(&state).level.title, attack(&state).phase);
         }
     }
     viewer.assert_content();
@@ -90,7 +90,7 @@ fn every_frame_of_the_attack_with_all_rules_is_true() {
 
     let mut viewer = Viewer::default();
     for what in [Move::Cut(vec![NodeId(1)]), Move::Heal, Move::Crash(NodeId(2)), Move::Lose, Move::Restart(NodeId(2))] {
-        state = viewer.watch_stage(pressed(state, AttackAction::Strike(what)), FRAMES_PER_MOVE);
+        state = viewer.watch_phase(pressed(state, AttackAction::Strike(what)), FRAMES_PER_MOVE);
     }
     viewer.assert_content();
 }

@@ -109,7 +109,7 @@ fn each_screen_of_the_tour_moves_until_its_event_and_ends_soon_after_its_caption
 fn each_step_of_the_lessons_moves_until_its_event_and_ends_soon_after_its_caption() {
     let mut all = Vec::new();
     for lesson in lessons() {
-        let name = lesson.place.lesson().expect("a lesson").lesson.title.clone();
+        let name = lesson.place.lesson().expect("a lesson").file.title.clone();
         all.extend(flaws(&name, lesson));
     }
     assert!(all.is_empty(), "\n{}", all.join("\n"));

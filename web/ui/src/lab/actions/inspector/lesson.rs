@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use crate::lab::actions::inspector::figure::{fields, rules};
 use crate::lab::actions::inspector::server::state_facts;
-use crate::state::learn::lesson::{Taught, Turn};
+use crate::state::learn::lesson::{LessonState, Turn};
 use crate::state::{PlaceAction, Selection, latest, on, use_dispatch};
 use crate::widgets::icon::{Picture, icon};
 
@@ -41,7 +41,7 @@ pub(crate) fn LessonCard(props: &Props) -> Html {
             let has_arrived = !is_in_flight && props.view.now >= packet.sent;
             let state = latest();
             let stays = state.place.next_stop().is_some_and(|stop| stop < packet.arrives);
-            let looks_ahead = stays && !state.place.lesson().is_some_and(Taught::has_choice);
+            let looks_ahead = stays && !state.place.lesson().is_some_and(LessonState::has_choice);
             html! { <Message key={packet.id.0} {packet} {is_in_flight} {has_arrived} {looks_ahead} /> }
         }
         Selection::Nothing | Selection::Link(..) | Selection::Entry(_) => Html::default(),

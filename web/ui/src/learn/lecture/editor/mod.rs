@@ -37,7 +37,7 @@ pub(crate) fn Teach(props: &Props) -> Html {
         Teaching::Code => html! { <CodeDialog /> },
         Teaching::Send => {
             let state = latest();
-            let asked = state.place.lesson().map_or(0, |taught| questions::count(taught.scenes()));
+            let asked = state.place.lesson().map_or(0, |lesson| questions::count(lesson.scenes()));
             html! { <Form title="Send your result"><SendResult answers={state.place.given()} {asked} /></Form> }
         }
         Teaching::Class => {

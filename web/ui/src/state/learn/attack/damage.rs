@@ -1,7 +1,7 @@
 //! The damage of an attack, and its consequence.
 //!
 //! [`Harm`] names the servers and entries once. The sentences and the marks in the logs all come from it,
-//! so they can't contradict each other. If several writes are lost, all stages follow the oldest of them, because the
+//! so they can't contradict each other. If several writes are lost, all phases follow the oldest of them, because the
 //! missing rule has let that write through first.
 
 use std::time::Duration;
@@ -39,7 +39,7 @@ pub(crate) struct Damage {
     pub(crate) loss: Option<Loss>,
 }
 
-/// The write that all stages of an attack speak of.
+/// The write that all phases of an attack speak of.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Followed {
     /// Such as `x=2`. Additions to a counter all look the same, so they have names such as `request #2`.

@@ -9,7 +9,7 @@ use raftarium_sim::levels::{Reserve, Shows, fork, receipts};
 use raftarium_sim::{RequestStatus, View};
 
 use crate::facts::promise::has;
-use crate::state::learn::attack::{Attack, Prey, Stage};
+use crate::state::learn::attack::{Attack, Phase, Prey};
 
 /// How long after the last move the damage may still come. That is enough for two of the longest election timeouts.
 const PATIENCE: Duration = Duration::from_millis(600);
@@ -17,7 +17,7 @@ const PATIENCE: Duration = Duration::from_millis(600);
 impl Attack {
     /// Returns the reason why an open attack can no longer succeed. `None` while there is hope.
     pub(crate) fn dead_end(&self, view: &View) -> Option<&'static str> {
-        if self.stage != Stage::Open {
+        if self.phase != Phase::Open {
             return None;
         }
         if let Some(prey) = self.missed {

@@ -1,9 +1,9 @@
-//! Tests that all stages of an attack follow one write, and that the steps of a decision are true of their logs.
+//! Tests that all phases of an attack follow one write, and that the steps of a decision are true of their logs.
 
 use super::explanation::Kind;
 use super::explanation::card::{Card, Value};
 use super::screen::Screen;
-use super::sentence_tests::check_stages;
+use super::sentence_tests::check_phases;
 use super::tests::{attack, levels, numbered, ploy, stops};
 use super::*;
 use crate::fixture::{after, read_static, start};
@@ -23,7 +23,7 @@ fn names(text: &str, write: &str) -> bool {
     text.split(write).skip(1).any(|rest| !rest.starts_with(|letter: char| letter.is_ascii_digit()))
 }
 
-/// Goes from the damage to the end, and checks that each stage speaks of the same write.
+/// Goes from the damage to the end, and checks that each phase speaks of the same write.
 pub(super) fn check_one_write(won: &Rc<State>) {
     let link = attack(won).link();
     let damage = attack(won).damage.as_ref().expect("the damage");
@@ -40,7 +40,7 @@ pub(super) fn check_one_write(won: &Rc<State>) {
             check_step(step, &state.run.view);
         } else {
             let mut sentences = Screen::of(&state).sentences.into_iter();
-            assert!(sentences.any(|it| names(&it, &followed.name)), "{link:?}: {:?}", shown.stage);
+            assert!(sentences.any(|it| names(&it, &followed.name)), "{link:?}: {:?}", shown.phase);
         }
 
         if shown.has_lied() && raftarium_sim::levels::is_confirmed(&damage.view, &followed.name) {
@@ -86,12 +86,12 @@ fn links_of_both_editions_win_and_follow_one_write() {
         for edition in ["", "&edition=2"] {
             let link = format!("#attack={name}&moves={}{edition}", level.solution);
             let won = follow_link(&link);
-            assert_eq!(attack(&won).stage, Stage::Damage, "{link}");
+            assert_eq!(attack(&won).phase, Phase::Damage, "{link}");
             assert_eq!(*attack(&won).afresh().level, level, "{link}: a new attempt has the current level");
 
             let copied = follow_link(&attack(&won).link().expect("a link"));
             assert_eq!(copied.run.view.hash, won.run.view.hash, "{link}");
-            check_stages(won);
+            check_phases(won);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What an attack adds to the logs of the stage: a row with the writes that were saved, and marks on some entries.
+//! What an attack adds to the logs of the phase: a row with the writes that were saved, and marks on some entries.
 //!
 //! Red comes only from the [`Harm`], and a ring only from the displayed step of the decision.
 

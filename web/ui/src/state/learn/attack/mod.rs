@@ -1,7 +1,7 @@
 //! "Make it lie": people attack a cluster in which one rule is off, and then see the rule decide.
 //!
-//! An attack is a row of [stages](Stage). Time stops at the end of each one, and people go on or back. `strike` has the
-//! moves of an open attack, and [`aftermath`](crate::state::learn::attack::aftermath) the steps between the stages. The other files
+//! An attack is a row of [phases](Phase). Time stops at the end of each one, and people go on or back. `strike` has the
+//! moves of an open attack, and [`aftermath`](crate::state::learn::attack::aftermath) the steps between the phases. The other files
 //! only read: they describe the damage, the decision, the marks in the logs, a dead end, and the reason for a move.
 
 pub(crate) mod aftermath;
@@ -54,8 +54,8 @@ pub(crate) struct Attack {
     pub(crate) by: By,
     /// The position of the displayed hint.
     pub(crate) hint: Option<usize>,
-    pub(crate) stage: Stage,
-    /// Whether the time has reached the [end](Self::ends) of the stage.
+    pub(crate) phase: Phase,
+    /// Whether the time has reached the [end](Self::ends) of the phase.
     pub(crate) is_over: bool,
     /// The message that gets lost as soon as one is on its way.
     pub(crate) waits_for: Option<Prey>,
@@ -83,16 +83,16 @@ pub(crate) enum By {
     Page,
 }
 
-/// The stages of an attack, in their order.
+/// The phases of an attack, in their order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub(crate) enum Phase {
     /// People make their moves.
     Open,
     /// Known moves play, and stop before the one at this position. After the last one, they play up to the damage.
     Before(usize),
     /// The moment at which the cluster breaks its promise.
     Damage,
-    /// The consequence of the damage. A damage that doesn't spread has no such stage.
+    /// The consequence of the damage. A damage that doesn't spread has no such phase.
     Loss,
     /// The moment at which the rule would have prevented the damage, in several steps.
     Decision,
@@ -151,16 +151,16 @@ pub(crate) enum AttackAction {
     Strike(Move),
     /// Loses the next message of this kind.
     Lose(Prey),
-    /// Skips a short time of an open attack, or the rest of another stage.
+    /// Skips a short time of an open attack, or the rest of another phase.
     Skip,
     /// Starts the level again.
     Restart,
     /// Shows the next hint, and after the last one none.
     Hint,
-    /// Goes to the end of the stage, to the next stage, or to the next station of the path. In an open attack, shows
+    /// Goes to the end of the phase, to the next phase, or to the next station of the path. In an open attack, shows
     /// the solution, or goes on if there is none.
     Next,
-    /// Goes to the end of the previous stage.
+    /// Goes to the end of the previous phase.
     Back,
 }
 
@@ -173,7 +173,7 @@ impl Attack {
             moves: Moves::default(),
             by: By::You,
             hint: None,
-            stage: Stage::Open,
+            phase: Phase::Open,
             is_over: false,
             waits_for: None,
             missed: None,
@@ -194,7 +194,7 @@ impl Attack {
 
         match moves.0.len() {
             0 => open,
-            count => Self { by: By::Link, stage: Stage::Before(count), moves, ..open },
+            count => Self { by: By::Link, phase: Phase::Before(count), moves, ..open },
         }
     }
 
@@ -216,20 +216,20 @@ impl Attack {
 
     /// Whether Next leaves the attack.
     pub(crate) fn is_finished(&self) -> bool {
-        match self.stage {
-            Stage::Open => self.fewest().is_none(),
-            Stage::Damage | Stage::Loss => self.has_lied() && self.level.off.is_none(),
-            Stage::WithRule => self.is_over,
-            Stage::Before(_) | Stage::Decision => false,
+        match self.phase {
+            Phase::Open => self.fewest().is_none(),
+            Phase::Damage | Phase::Loss => self.has_lied() && self.level.off.is_none(),
+            Phase::WithRule => self.is_over,
+            Phase::Before(_) | Phase::Decision => false,
         }
     }
 
     /// Whether the displayed moment shows the whole damage.
     pub(crate) fn has_lied(&self) -> bool {
-        match self.stage {
-            Stage::Damage => self.damage.as_ref().is_some_and(|damage| !damage.spreads()),
-            Stage::Loss => self.is_over,
-            Stage::Open | Stage::Before(_) | Stage::Decision | Stage::WithRule => false,
+        match self.phase {
+            Phase::Damage => self.damage.as_ref().is_some_and(|damage| !damage.spreads()),
+            Phase::Loss => self.is_over,
+            Phase::Open | Phase::Before(_) | Phase::Decision | Phase::WithRule => false,
         }
     }
 
@@ -268,8 +268,8 @@ impl Attack {
 
     /// Returns the moves up to `now`.
     pub(crate) fn moves_until(&self, now: Instant) -> &[TimedMove] {
-        let made = match self.stage {
-            Stage::Open => self.moves.0.len(),
+        let made = match self.phase {
+            Phase::Open => self.moves.0.len(),
             _ => self.moves.0.partition_point(|timed| self.level.at(timed.after) <= now),
         };
         &self.moves.0[..made]
@@ -277,12 +277,12 @@ impl Attack {
 
     /// Whether the attack is open, and people have not done anything yet.
     pub(crate) fn is_untouched(&self) -> bool {
-        self.stage == Stage::Open && self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none()
+        self.phase == Phase::Open && self.moves.0.is_empty() && self.waits_for.is_none() && self.missed.is_none()
     }
 
     /// Whether the caption has the sentence of the lab, which tells what follows from the moves so far.
     pub(crate) fn tells_story(&self) -> bool {
-        self.stage == Stage::Open && !self.is_untouched()
+        self.phase == Phase::Open && !self.is_untouched()
     }
 
     /// Whether the clock waits until people choose a message to lose. The client has only a few requests.
@@ -292,7 +292,7 @@ impl Attack {
 
     /// Returns the displayed step of the decision.
     pub(crate) fn shown_step(&self) -> Option<&Step> {
-        if self.stage == Stage::Decision { self.steps.get(self.step) } else { None }
+        if self.phase == Phase::Decision { self.steps.get(self.step) } else { None }
     }
 
     pub(crate) fn has_next_step(&self) -> bool {
@@ -312,7 +312,7 @@ impl Attack {
 
     /// Returns the damage, if the displayed moment has it.
     pub(crate) fn shown_damage(&self) -> Option<&Damage> {
-        self.damage.as_deref().filter(|_| matches!(self.stage, Stage::Damage | Stage::Loss))
+        self.damage.as_deref().filter(|_| matches!(self.phase, Phase::Damage | Phase::Loss))
     }
 
     /// Returns the promise that the attack has broken, or else the promise that a saved write stays.
@@ -320,21 +320,21 @@ impl Attack {
         self.damage.as_ref().map_or(Promise::Saved, |damage| damage.harm.promise())
     }
 
-    /// Returns the time at which the stage stops. `None` if it goes on until the cluster breaks its promise.
+    /// Returns the time at which the phase stops. `None` if it goes on until the cluster breaks its promise.
     pub(crate) fn ends(&self) -> Option<Instant> {
-        if let Stage::Before(next) = self.stage
+        if let Phase::Before(next) = self.phase
             && next < self.moves.0.len()
         {
             return self.just_before(next);
         }
 
         let damage = self.damage.as_ref()?;
-        match self.stage {
-            Stage::Open => None,
-            Stage::Before(_) | Stage::Damage => Some(damage.at),
-            Stage::Loss => Some(damage.loss.as_ref()?.until),
-            Stage::Decision => Some(self.shown_step()?.at),
-            Stage::WithRule => Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until)),
+        match self.phase {
+            Phase::Open => None,
+            Phase::Before(_) | Phase::Damage => Some(damage.at),
+            Phase::Loss => Some(damage.loss.as_ref()?.until),
+            Phase::Decision => Some(self.shown_step()?.at),
+            Phase::WithRule => Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until)),
         }
     }
 
@@ -361,18 +361,18 @@ impl Attack {
     /// Returns the link to the attack. `None` if its level doesn't come with the page.
     pub(crate) fn link(&self) -> Option<String> {
         let name = self.name.as_ref()?;
-        let moves = if self.stage == Stage::Open { String::new() } else { format!("&{}", self.moves_in_link()) };
+        let moves = if self.phase == Phase::Open { String::new() } else { format!("&{}", self.moves_in_link()) };
         Some(format!("#{}={name}{moves}", Shelf::Attacks.one()))
     }
 
     /// Adapts the simulated `step` that the shared pace has chosen for a frame that takes `real` time.
     pub(in crate::state) fn adjust(&self, step: Duration, now: Instant, real: Duration) -> Duration {
         let at_speed = |per_second: Duration| per_second.mul_f64(real.as_secs_f64());
-        let length = match self.stage {
-            Stage::Open if self.is_untouched() && now > self.level.begins + READING => return step.min(at_speed(IDLE)),
-            Stage::Open | Stage::Damage | Stage::Loss | Stage::Decision => return step,
-            Stage::Before(_) => self.moves.last(),
-            Stage::WithRule => self.ends().map_or(Duration::ZERO, |end| end.since(self.parts())),
+        let length = match self.phase {
+            Phase::Open if self.is_untouched() && now > self.level.begins + READING => return step.min(at_speed(IDLE)),
+            Phase::Open | Phase::Damage | Phase::Loss | Phase::Decision => return step,
+            Phase::Before(_) => self.moves.last(),
+            Phase::WithRule => self.ends().map_or(Duration::ZERO, |end| end.since(self.parts())),
         };
         step.max(at_speed(WATCHING.max(length / WATCHING_SECONDS)))
     }

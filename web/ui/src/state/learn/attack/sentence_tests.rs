@@ -1,4 +1,4 @@
-//! Plays random attacks on every level, and checks the screen of each stage against the cluster: each server, value and
+//! Plays random attacks on every level, and checks the screen of each phase against the cluster: each server, value and
 //! count in the sentences, the saved writes, and the colours in the logs.
 //!
 //! The checks read the view without the functions that have written the screen. A sentence with a digit fails unless it
@@ -207,8 +207,8 @@ impl Facts<'_> {
 }
 
 fn place(state: &State) -> String {
-    let Attack { name, moves, stage, .. } = attack(state);
-    format!("{name:?}, {moves}, {stage:?} at {:?}", state.playback.now)
+    let Attack { name, moves, phase, .. } = attack(state);
+    format!("{name:?}, {moves}, {phase:?} at {:?}", state.playback.now)
 }
 
 fn assert_true(sentence: &str, verdict: Option<bool>, state: &State) {
@@ -254,7 +254,7 @@ fn random_moves(level: &Level, seed: u64) -> Vec<(u64, Move)> {
 /// Lets 25 ms of simulated time pass, unless the attack is over.
 fn tick(state: &Rc<State>) -> Rc<State> {
     let mut state = State::clone(state);
-    if attack(&state).stage == Stage::Open {
+    if attack(&state).phase == Phase::Open {
         state.go(|timeline| timeline.advance(Duration::from_millis(25)));
         state.judge_attack();
     }
@@ -272,7 +272,7 @@ fn strike(mut state: Rc<State>, moves: Vec<(u64, Move)>) -> (Rc<State>, Vec<&'st
             Some(what) => after(state, [ploy(AttackAction::Strike(what))]),
             None => tick(&state),
         };
-        if attack(&state).stage != Stage::Open {
+        if attack(&state).phase != Phase::Open {
             break;
         }
         if let Some(reason) = attack(&state).dead_end(&state.run.view) {
@@ -283,8 +283,8 @@ fn strike(mut state: Rc<State>, moves: Vec<(u64, Move)>) -> (Rc<State>, Vec<&'st
     (state, dead_ends)
 }
 
-/// Checks the screen at the end of each stage after the damage.
-pub(super) fn check_stages(mut state: Rc<State>) {
+/// Checks the screen at the end of each phase after the damage.
+pub(super) fn check_phases(mut state: Rc<State>) {
     assert!(state.news.told.iter().all(|told| !told.text.contains("is broken")), "{:?}", state.news.told);
     check_one_write(&state);
     check_screen(&state);
@@ -293,7 +293,7 @@ pub(super) fn check_stages(mut state: Rc<State>) {
     while !attack(&state).is_finished() {
         state = after(state, [ploy(AttackAction::Next)]);
         // `following_tests` checks the steps of a decision.
-        if attack(&state).is_over && attack(&state).stage != Stage::Decision {
+        if attack(&state).is_over && attack(&state).phase != Phase::Decision {
             check_screen(&state);
             has_lied |= Screen::of(&state).has_lied;
         }
@@ -307,8 +307,8 @@ fn attack_all(seeds: std::ops::Range<u64>) {
         let mut wins = 0;
         for seed in seeds.clone() {
             let (state, _) = strike(open(&name, &level, Moves::default()), random_moves(&level, seed));
-            if attack(&state).stage == Stage::Damage {
-                check_stages(state);
+            if attack(&state).phase == Phase::Damage {
+                check_phases(state);
                 wins += 1;
             }
         }
@@ -338,8 +338,8 @@ fn a_solution_is_never_called_a_dead_end() {
 
         let (state, all) = strike(open(&name, &level, Moves::default()), moves);
         assert_eq!(all.first(), None, "{name}");
-        assert_eq!(attack(&state).stage, Stage::Damage, "{name}");
-        check_stages(state);
+        assert_eq!(attack(&state).phase, Phase::Damage, "{name}");
+        check_phases(state);
     }
 }
 

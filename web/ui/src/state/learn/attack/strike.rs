@@ -8,7 +8,7 @@ use raftarium_sim::{Command, PacketAct, PacketKind, PacketView, View};
 
 use crate::facts::names::is_cut_off;
 use crate::state::learn::attack::damage::Damage;
-use crate::state::learn::attack::{Attack, Stage};
+use crate::state::learn::attack::{Attack, Phase};
 
 /// A message that people can lose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,10 +75,10 @@ impl Attack {
         self.waits_for = None;
     }
 
-    /// Ends the stage. After the last known move, this is the moment of the damage.
-    pub(in crate::state) fn finish_stage(&mut self) {
-        if self.stage == Stage::Before(self.moves.0.len()) {
-            self.stage = Stage::Damage;
+    /// Ends the phase. After the last known move, this is the moment of the damage.
+    pub(in crate::state) fn finish_phase(&mut self) {
+        if self.phase == Phase::Before(self.moves.0.len()) {
+            self.phase = Phase::Damage;
         }
         self.is_over = true;
     }
@@ -89,7 +89,7 @@ impl Attack {
         let made = self.moves_until(damage.at).len();
         self.moves.0.truncate(made);
 
-        self.stage = Stage::Damage;
+        self.phase = Phase::Damage;
         self.is_over = true;
         self.waits_for = None;
         self.damage = Some(Rc::new(damage));

@@ -1,4 +1,4 @@
-//! The moves and the stages of an attack.
+//! The moves and the phases of an attack.
 
 use raftarium_sim::core::NodeId;
 use raftarium_sim::levels;
@@ -52,7 +52,7 @@ pub(super) fn stops(mut state: Rc<State>) -> Vec<Rc<State>> {
     while !attack(&state).is_finished() {
         state = after(state, [ploy(AttackAction::Next)]);
         stops.extend(attack(&state).is_over.then(|| Rc::clone(&state)));
-        assert!(stops.len() < 16, "{:?}", attack(&state).stage);
+        assert!(stops.len() < 16, "{:?}", attack(&state).phase);
     }
     stops
 }
@@ -60,11 +60,11 @@ pub(super) fn stops(mut state: Rc<State>) -> Vec<Rc<State>> {
 #[test]
 fn an_attack_waits_at_the_damage_until_people_trigger_the_loss() {
     let waits = after(after(opened(""), [cut(&[4, 5])]), times(5, AttackAction::Skip));
-    assert_eq!(attack(&waits).stage, Stage::Open);
+    assert_eq!(attack(&waits).phase, Phase::Open);
 
     let won = after(after(waits, [ploy(AttackAction::Strike(Move::Heal))]), times(11, AttackAction::Skip));
     let later = after(Rc::clone(&won), [PlaybackAction::PlayOrPause.into(), PlaybackAction::Frame(9_000_000).into()]);
-    assert_eq!((attack(&later).stage, later.playback.now), (Stage::Damage, won.playback.now));
+    assert_eq!((attack(&later).phase, later.playback.now), (Phase::Damage, won.playback.now));
     assert!(Screen::of(&later).broken().is_empty() && later.visitor.progress.has_attack(4));
 
     let link = won.link(None).expect("a short link");
@@ -88,16 +88,16 @@ fn the_trigger_names_each_thing_that_the_page_does() {
 }
 
 #[test]
-fn show_me_stops_at_each_move_and_back_returns_through_all_stages() {
+fn show_me_stops_at_each_move_and_back_returns_through_all_phases() {
     for (name, level) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
         let mut stops = stops(open(&name, &level, Moves::default()));
-        let mut stages: Vec<Stage> = stops.iter().map(|state| attack(state).stage).collect();
-        stages.dedup();
-        let moves = (0..level.solution.0.len()).map(Stage::Before);
-        let loss = (level.number != 3).then_some(Stage::Loss);
+        let mut phases: Vec<Phase> = stops.iter().map(|state| attack(state).phase).collect();
+        phases.dedup();
+        let moves = (0..level.solution.0.len()).map(Phase::Before);
+        let loss = (level.number != 3).then_some(Phase::Loss);
         let expected =
-            Vec::from_iter(moves.chain([Stage::Damage]).chain(loss).chain([Stage::Decision, Stage::WithRule]));
-        assert_eq!(stages, expected, "{name}");
+            Vec::from_iter(moves.chain([Phase::Damage]).chain(loss).chain([Phase::Decision, Phase::WithRule]));
+        assert_eq!(phases, expected, "{name}");
 
         for (state, timed) in stops.iter().zip(&level.solution.0) {
             let (shown, view) = (attack(state), &state.run.view);
@@ -110,10 +110,10 @@ fn show_me_stops_at_each_move_and_back_returns_through_all_stages() {
         for earlier in stops.iter().rev() {
             state = after(state, [ploy(AttackAction::Back)]);
             let [own, then] =
-                [&state, earlier].map(|it| (attack(it).stage, attack(it).step, it.playback.now, it.run.view.hash));
+                [&state, earlier].map(|it| (attack(it).phase, attack(it).step, it.playback.now, it.run.view.hash));
             assert_eq!(own, then, "{name}");
         }
-        assert_eq!(attack(&after(state, [ploy(AttackAction::Back)])).stage, Stage::Open);
+        assert_eq!(attack(&after(state, [ploy(AttackAction::Back)])).phase, Phase::Open);
     }
 }
 
@@ -147,11 +147,11 @@ fn an_attack_without_a_decision_plays_again_with_the_rule() {
 
     let with = after(Rc::new(state), times(2, AttackAction::Next));
     assert!(
-        attack(&with).stage == Stage::WithRule
+        attack(&with).phase == Phase::WithRule
             && attack(&with).decision.is_none()
             && with.run.setup.raft.mistakes.is_empty()
     );
-    assert_eq!(attack(&after(with, [ploy(AttackAction::Back)])).stage, Stage::Loss);
+    assert_eq!(attack(&after(with, [ploy(AttackAction::Back)])).phase, Phase::Loss);
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn only_a_lost_answer_counts_twice() {
             let state = after(state, times(8, AttackAction::Skip));
 
             let (shown, is_answer) = (attack(&state), prey == Prey::Answer);
-            assert_eq!(shown.stage == Stage::Damage, is_answer, "{prey:?} after {skips}");
+            assert_eq!(shown.phase == Phase::Damage, is_answer, "{prey:?} after {skips}");
             assert_eq!(shown.dead_end(&state.run.view).is_some(), !is_answer);
             assert!(shown.tools().are_used_up());
         }
@@ -299,6 +299,6 @@ fn tools_are_limited_and_repairs_are_not() {
 #[test]
 fn a_shared_attack_runs_by_itself() {
     let state = after(opened("100-cut-4-5_600-heal"), vec![PlaybackAction::Frame(100_000).into(); 200]);
-    assert_eq!(attack(&state).stage, Stage::Damage);
+    assert_eq!(attack(&state).phase, Phase::Damage);
     assert_eq!((attack(&state).by, state.visitor.progress.has_attack(4)), (By::Link, false));
 }

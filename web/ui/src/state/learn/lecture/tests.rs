@@ -103,7 +103,7 @@ fn the_earlier_lecture_keeps_the_fingerprint_under_which_its_answers_are_saved()
 /// Estimates the time to read and watch the whole tour, and to try each challenge for a minute.
 fn time_for_tour(tour: Tour<'_>) -> Duration {
     let mut time = Duration::ZERO;
-    for taught in (0..tour.taught.len()).map(|beat| tour.taught.at(beat)) {
+    for taught in (0..tour.lesson.len()).map(|beat| tour.lesson.at(beat)) {
         let mut beat = taught.shown().expect("a beat").clone();
         beat.says = tour.language().text(&beat.says).to_owned();
         if let Some(question) = &mut beat.question {
@@ -326,7 +326,7 @@ fn a_generated_question_keeps_its_version() {
 #[test]
 fn a_presenter_leads_through_the_whole_tour_which_is_not_scored() {
     let mut state = act(opened(&json!([{ "tour": true }])), LectureAction::Next);
-    let screens = state.place.tour().expect("the tour is open").taught.len();
+    let screens = state.place.tour().expect("the tour is open").lesson.len();
 
     let mut presses = 0;
     while spot(&state) == Some(Spot::Part(0)) && presses < 3 * screens {

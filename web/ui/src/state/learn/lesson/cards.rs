@@ -8,7 +8,7 @@ use raftarium_sim::gallery::Beat;
 use raftarium_sim::{PacketClass, PacketView, View};
 
 use crate::state::Selection;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 
 /// The names of the calls in the paper, and their messages.
 const CALLS: [(&str, &[PacketClass]); 5] = [
@@ -36,7 +36,7 @@ fn asked(beat: &Beat, view: &View) -> Option<PacketView> {
     view.packets.iter().find(fits).copied()
 }
 
-impl Taught {
+impl LessonState {
     /// Returns the message that the current beat asks the student to open.
     pub(in crate::state) fn asked_message(&self, view: &View) -> Option<PacketView> {
         asked(self.shown()?, view)

@@ -13,7 +13,7 @@ use raftarium_sim::scenario::Scenario;
 
 use crate::browser::storage;
 use crate::facts::progress::{Progress, TOUR};
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 use crate::state::{Shelf, Wanted};
 
 /// The key of the lesson and the beat that this tab shows on the short way.
@@ -57,7 +57,7 @@ impl Wanted {
     }
 }
 
-impl Taught {
+impl LessonState {
     /// Returns the number of the beat that follows the current beat. A learner who has gone back into the recap wants to
     /// see it, so nothing is skipped from there.
     pub(super) fn following_beat(&self) -> usize {

@@ -9,14 +9,14 @@ use raftarium_sim::gallery::{Beat, Scene};
 
 use crate::state::headline::words;
 use crate::state::learn::lecture::is_text_only;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 
 /// The speed at which people study a new subject: 180 words a minute. The pace of the picture assumes a quicker first reading.
 const STUDIED_WORDS_PER_SECOND: f64 = 3.0;
 /// The usual time for which the event of a beat goes on after its text has been read.
 const WATCHING: Duration = Duration::from_secs(3);
 
-impl Taught {
+impl LessonState {
     pub(crate) fn scenes(&self) -> &[Scene] {
         &self.scenes
     }

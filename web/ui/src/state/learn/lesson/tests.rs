@@ -26,7 +26,7 @@ fn open(text: &str, beat: usize) -> Rc<State> {
     state.reduce(OpenAction::OpenLesson(Box::new(Opened { place, beat, ..Opened::new(lesson) })).into())
 }
 
-fn taught(state: &State) -> &Taught {
+fn taught(state: &State) -> &LessonState {
     let Some(taught) = state.place.lesson() else { panic!("a lesson") };
     taught
 }
@@ -168,7 +168,7 @@ fn a_question_that_counts_hides_its_answer_and_a_revealed_one_is_wrong() {
         files(Shelf::Lessons).into_iter().find(|(name, _)| name.starts_with("13-")).expect("an exercise");
     for place in [Some((Shelf::Lessons, name)), None] {
         let asked = open_at(&text, place);
-        assert!(asked.place.lesson().is_some_and(Taught::is_test));
+        assert!(asked.place.lesson().is_some_and(LessonState::is_test));
 
         let revealed = after(asked, [Turn::Reveal]);
         assert!(matches!(&revealed.place.given()[..], [Given { is_right: false, .. }]));

@@ -7,22 +7,22 @@ use raftarium_sim::core::NodeId;
 
 use crate::facts::path::Station;
 use crate::facts::progress::Progress;
-use crate::state::learn::lesson::{Taught, Turn};
+use crate::state::learn::lesson::{LessonState, Turn};
 use crate::state::{Selection, Wanted};
 
 /// The consequence of a turn.
 pub(in crate::state) enum Effect {
     /// The marks or the card change, and the run stays where it is.
-    Stay(Taught),
+    Stay(LessonState),
     /// A beat plays from its beginning.
-    Open(Taught),
+    Open(LessonState),
     /// Another file of the same list follows.
     Fetch(Wanted),
     /// Another station of the course follows.
     GoTo(Station),
 }
 
-impl Taught {
+impl LessonState {
     /// Returns the effect of a turn. `None` if the turn does nothing within the lesson.
     pub(in crate::state) fn turn(&self, turn: Turn, view: &View, progress: &Progress) -> Option<Effect> {
         if let Some(marked) = self.server_to_mark(turn, view).and_then(|server| self.marked(server)) {

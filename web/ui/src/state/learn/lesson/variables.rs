@@ -2,13 +2,13 @@
 
 use crate::facts::variables::Variable;
 use crate::state::State;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 use crate::state::learn::questions::Answered;
 
 /// Returns the variables that the displayed beat names, and those that an answer above it tells the reader to look at.
 pub(crate) fn named_variables(state: &State) -> Vec<Variable> {
     // In a test, the values could be the answer.
-    let beat = state.place.lesson().filter(|taught| !taught.is_test()).and_then(Taught::shown);
+    let beat = state.place.lesson().filter(|lesson| !lesson.is_test()).and_then(LessonState::shown);
     let says = beat.map_or("", |beat| &beat.says);
     let see = Answered::shown_in(state).map_or("", |answered| &answered.showing().see);
     Variable::named_in(&[says, see])

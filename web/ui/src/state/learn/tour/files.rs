@@ -12,7 +12,7 @@ use super::{Contents, Guide, Language, TOUR, Tour, screens};
 use crate::facts::progress::Edition;
 use crate::picture::primer::Concept;
 use crate::state::Wanted;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 
 /// The name of the file with the [`Plan`], without `.json`.
 pub(crate) const PLAN: &str = "tour";
@@ -73,7 +73,7 @@ pub(crate) fn languages_in(plan: &str) -> Result<Vec<String>, String> {
 }
 
 /// Returns the tour at the wanted screen. `languages` has the texts of the files from [`languages_in`], in order.
-pub(crate) fn open(plan: &str, lesson: &str, languages: &[String], wanted: &Wanted) -> Result<Taught, String> {
+pub(crate) fn open(plan: &str, lesson: &str, languages: &[String], wanted: &Wanted) -> Result<LessonState, String> {
     let plan = Plan::read(plan)?;
     let files = plan.languages.iter().zip(languages);
     let languages = files.map(|(tag, text)| Language::read(tag, text).map_err(|error| invalid(tag, &error)));
@@ -87,7 +87,7 @@ pub(crate) fn open(plan: &str, lesson: &str, languages: &[String], wanted: &Want
     let mut lesson = Lesson::read(lesson).map_err(|error| invalid(LESSON, &error))?;
     let path = lesson.path.take().filter(|path| !path.beats.is_empty());
     let path = path.ok_or_else(|| invalid(LESSON, &"it has no text"))?;
-    let start = Taught::new(lesson, path, None).at(wanted.beat);
+    let start = LessonState::new(lesson, path, None).at(wanted.beat);
 
     let screens = screens::screens(&start, &plan);
     let chapters = screens::chapters(&screens, &plan);
@@ -96,8 +96,8 @@ pub(crate) fn open(plan: &str, lesson: &str, languages: &[String], wanted: &Want
 
     // A newcomer with a damaged link is better served by the start of the tour than by an error in the lab.
     let link = &wanted.in_tour;
-    let linked = link.screen.clone().or(saved).and_then(|name| Tour { taught: &start, guide: &guide }.at(&name));
-    let tour = Tour { taught: linked.as_ref().unwrap_or(&start), guide: &guide };
+    let linked = link.screen.clone().or(saved).and_then(|name| Tour { lesson: &start, guide: &guide }.at(&name));
+    let tour = Tour { lesson: linked.as_ref().unwrap_or(&start), guide: &guide };
     Ok(tour.in_language(link.language.as_deref().unwrap_or_default()))
 }
 

@@ -1,6 +1,6 @@
 //! The tour: Raft in ten minutes, for a reader who has never heard of it.
 //!
-//! The tour is one lesson with several scenes, so [`Taught`] plays it like any other lesson. Its file has keys in the
+//! The tour is one lesson with several scenes, so [`LessonState`] plays it like any other lesson. Its file has keys in the
 //! place of texts, and the view looks them up in a [`Language`]. All languages therefore play the same runs. The key of
 //! a beat's text is also the name of its screen, so a link keeps its meaning when screens are added.
 
@@ -28,7 +28,7 @@ pub(crate) use crate::facts::progress::TOUR;
 use crate::facts::tasks::Task;
 use crate::picture::primer::Primer;
 use crate::state::Place;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 
 /// The contents of the tour's files. Each list has at least one item.
 #[derive(Debug, PartialEq, Eq)]
@@ -50,13 +50,13 @@ pub(crate) struct Guide {
 /// The tour at one of its screens.
 #[derive(Clone, Copy)]
 pub(crate) struct Tour<'a> {
-    pub(crate) taught: &'a Taught,
+    pub(crate) lesson: &'a LessonState,
     guide: &'a Guide,
 }
 
-impl Taught {
+impl LessonState {
     pub(crate) fn tour(&self) -> Option<Tour<'_>> {
-        Some(Tour { taught: self, guide: self.guide.as_ref()? })
+        Some(Tour { lesson: self, guide: self.guide.as_ref()? })
     }
 }
 
@@ -89,21 +89,21 @@ impl<'a> Tour<'a> {
     }
 
     pub(crate) fn screen(self) -> &'a Screen {
-        let branch = self.taught.answer().map(|(answer, beat)| Branch { answer, beat });
+        let branch = self.lesson.answer().map(|(answer, beat)| Branch { answer, beat });
         let mut screens = self.guide.contents.screens.iter();
-        let shown = screens.find(|screen| screen.beat == self.taught.beat && screen.branch == branch);
+        let shown = screens.find(|screen| screen.beat == self.lesson.beat && screen.branch == branch);
         shown.expect("each beat of the tour is a screen")
     }
 
     /// Whether a server breaks a rule on this screen, to show why Raft has that rule.
     pub(crate) fn breaks_a_rule(self) -> bool {
         let is_mistake = |timed: &Timed| matches!(timed.command, Command::MakeMistakes { .. });
-        self.taught.run_of_beat().is_some_and(|shared| shared.run.commands.iter().any(is_mistake))
+        self.lesson.run_of_beat().is_some_and(|shared| shared.run.commands.iter().any(is_mistake))
     }
 
     /// Returns the reader's progress, if the screen is a challenge.
     pub(crate) const fn challenge(self) -> Option<Task> {
-        self.taught.challenge
+        self.lesson.challenge
     }
 
     pub(super) fn first_marks(self) -> Vec<NodeId> {
@@ -116,9 +116,9 @@ impl<'a> Tour<'a> {
     }
 
     /// Returns the tour at the screen with this name, if there is such a screen.
-    pub(crate) fn at(self, name: &str) -> Option<Taught> {
+    pub(crate) fn at(self, name: &str) -> Option<LessonState> {
         let screen = self.screen_named(name)?;
-        let asking = self.taught.at(screen.beat);
+        let asking = self.lesson.at(screen.beat);
         Some(match screen.branch {
             Some(branch) => asking.in_answer(branch.answer, branch.beat),
             None => asking,
@@ -126,13 +126,13 @@ impl<'a> Tour<'a> {
     }
 
     /// Returns the same screen in the language that suits `tag`, or else in the first language.
-    pub(crate) fn in_language(self, tag: &str) -> Taught {
+    pub(crate) fn in_language(self, tag: &str) -> LessonState {
         let exact = self.languages().iter().position(|language| language.tag.eq_ignore_ascii_case(tag));
         let chosen = exact.or_else(|| self.languages().iter().position(|language| language.suits(tag)));
 
-        let mut taught = self.taught.clone();
-        taught.guide = Some(Guide { chosen, ..self.guide.clone() });
-        taught
+        let mut lesson = self.lesson.clone();
+        lesson.guide = Some(Guide { chosen, ..self.guide.clone() });
+        lesson
     }
 
     /// Describes the picture of this screen.
@@ -157,7 +157,7 @@ impl<'a> Tour<'a> {
 
     pub(in crate::state) fn link(self) -> TourLink {
         TourLink {
-            screen: (!self.taught.begins()).then(|| self.screen().name.clone()),
+            screen: (!self.lesson.begins()).then(|| self.screen().name.clone()),
             language: self.guide.chosen.map(|_| self.language().tag.clone()),
         }
     }

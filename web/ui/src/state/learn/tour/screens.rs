@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use super::files::Plan;
 use crate::picture::primer::Introduced;
-use crate::state::learn::lesson::Taught;
+use crate::state::learn::lesson::LessonState;
 
 /// A beat of the tour, or a beat of one of its answers.
 #[derive(Debug, PartialEq, Eq)]
@@ -30,11 +30,11 @@ pub(crate) struct Chapter {
     pub(crate) beats: Range<usize>,
 }
 
-pub(super) fn screens(taught: &Taught, plan: &Plan) -> Vec<Screen> {
+pub(super) fn screens(lesson: &LessonState, plan: &Plan) -> Vec<Screen> {
     let mut screens = Vec::new();
     let mut shows = Introduced::default();
 
-    for (beat, main) in taught.scenes().iter().flat_map(|scene| &scene.path.beats).enumerate() {
+    for (beat, main) in lesson.scenes().iter().flat_map(|scene| &scene.path.beats).enumerate() {
         if let Some(concepts) = plan.pictures.get(&main.says) {
             shows = concepts.iter().copied().collect();
         }

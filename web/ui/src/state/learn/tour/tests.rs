@@ -38,7 +38,7 @@ fn frame(state: Rc<State>) -> Rc<State> {
 
 /// Plays the rest of the beat.
 fn watched(mut state: Rc<State>) -> Rc<State> {
-    while tour_of(&state).taught.shown().is_some_and(|beat| state.playback.now < beat.until) {
+    while tour_of(&state).lesson.shown().is_some_and(|beat| state.playback.now < beat.until) {
         state = frame(state);
     }
     state
@@ -179,11 +179,11 @@ fn the_reader_acts_or_predicts_in_every_chapter_and_each_later_one_ends_with_a_c
     let state = fixture::tour("#tour");
     let tour = tour_of(&state);
     for Chapter { name, beats } in tour.chapters() {
-        assert!(beats.clone().any(|beat| tour.taught.at(beat).question().is_some()), "{name}");
+        assert!(beats.clone().any(|beat| tour.lesson.at(beat).question().is_some()), "{name}");
     }
 
     for Chapter { name, beats } in &tour.chapters()[1..] {
-        let last = tour.taught.at(beats.end.min(tour.taught.len() - 1) - 1);
+        let last = tour.lesson.at(beats.end.min(tour.lesson.len() - 1) - 1);
         assert!(
             after(Rc::clone(&state), [OpenAction::OpenTour(Box::new(last)).into()]).place.task().is_some(),
             "{name}"
@@ -195,7 +195,7 @@ fn the_reader_acts_or_predicts_in_every_chapter_and_each_later_one_ends_with_a_c
 fn next_alone_reaches_the_end_and_back_retraces_every_screen() {
     let mut state = fixture::tour("#tour");
     let mut seen = Vec::new();
-    for _ in 1..tour_of(&state).taught.len() {
+    for _ in 1..tour_of(&state).lesson.len() {
         seen.push(state.link(None));
         state = turned(state, Turn::Next);
     }
@@ -283,7 +283,7 @@ fn any_crash_of_the_first_minute_leads_to_the_election() {
         let click = |server| PanelAction::Select(Selection::Server(NodeId(server))).into();
         let mut state = watched(after(fixture::tour("#tour&screen=choose"), [click(server)]));
         assert_eq!(state.run.view.servers[server as usize - 1].role, None);
-        assert_eq!(tour_of(&state).taught.feedback, None);
+        assert_eq!(tour_of(&state).lesson.feedback, None);
 
         if server != 1 {
             state = after(turned(state, Turn::Next), [click(1)]);
@@ -295,7 +295,7 @@ fn any_crash_of_the_first_minute_leads_to_the_election() {
 #[test]
 fn the_voters_that_the_reader_picks_share_a_server_with_the_holders() {
     let groups = |state: &State| {
-        let (groups, _) = tour_of(state).taught.groups().expect("two groups");
+        let (groups, _) = tour_of(state).lesson.groups().expect("two groups");
         groups.map(|group| Vec::from_iter(group.iter().map(|server| server.0)))
     };
     let clicks = |servers: &[u64]| {
@@ -316,7 +316,7 @@ fn a_reader_who_skips_an_event_sees_none_of_it_under_the_next_caption() {
     assert!(state.playback.pace.caption.awaits_event(state.playback.now));
 
     let state = turned(state, Turn::Next);
-    assert_eq!(Some(state.playback.now), tour_of(&state).taught.shown().map(|beat| beat.from));
+    assert_eq!(Some(state.playback.now), tour_of(&state).lesson.shown().map(|beat| beat.from));
     assert_eq!(state.run.view.servers[1].role, Some(Role::Leader));
 }
 
@@ -335,7 +335,7 @@ fn the_tour_keeps_the_place_in_an_unfinished_lesson() {
 
     let mut progress = Rc::new(before.clone());
     for link in ["#tour", "#tour&screen=rules"] {
-        tour_of(&fixture::tour(link)).taught.note_in(&mut progress);
+        tour_of(&fixture::tour(link)).lesson.note_in(&mut progress);
         assert_eq!((&progress.place, progress.edition), (&before.place, before.edition));
     }
     assert!(progress.has(TOUR));
@@ -370,7 +370,7 @@ fn the_first_chapter_takes_about_a_minute_and_the_tour_at_most_ten() {
     let mut state = fixture::tour("#tour");
     let (mut total, mut words, mut captions) = (Duration::ZERO, 0, Vec::new());
 
-    while !tour_of(&state).taught.ends() {
+    while !tour_of(&state).lesson.ends() {
         let start = Rc::clone(&state);
         let tour = tour_of(&start);
         let beat = beat_of(tour, tour.screen());
@@ -382,7 +382,7 @@ fn the_first_chapter_takes_about_a_minute_and_the_tour_at_most_ten() {
             (state, watching) = (frame(state), watching + Duration::from_micros(FRAME));
         }
         total += watching.max(reading_time(&caption) + reading_time(&question));
-        total += PREDICTION * u32::from(tour.taught.has_choice()) + CHALLENGE * u32::from(tour.challenge().is_some());
+        total += PREDICTION * u32::from(tour.lesson.has_choice()) + CHALLENGE * u32::from(tour.challenge().is_some());
 
         captions.push(caption.split_whitespace().count());
         words += caption.split_whitespace().chain(question.split_whitespace()).count();

@@ -31,7 +31,7 @@ impl File {
     }
 }
 
-fn lesson(state: &State) -> &Taught {
+fn lesson(state: &State) -> &LessonState {
     state.place.lesson().expect("a lesson")
 }
 
