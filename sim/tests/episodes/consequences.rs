@@ -125,7 +125,7 @@ fn a_resumed_leader_steps_down_in_words() {
 
     watched.act(Command::Resume { server: NodeId(1) }, 300);
 
-    assert_eq!(watched.headline().lead(), "S1 sees the higher term of S3, and steps down as leader.");
+    assert_eq!(watched.headline().lead(), "S1 hears of a higher term from S3, and steps down as leader.");
     assert_eq!(watched.count(), ("S3 reaches".into(), vec![3, 1, 2, 4, 5]));
 }
 
@@ -139,7 +139,7 @@ fn a_returning_server_deposes_the_leader_in_words_and_the_repair_is_not_told_aga
 
     let count = |start: &str| watched.headlines.iter().filter(|text| text.starts_with(start)).count();
     assert_eq!(
-        (count("All links are healed"), count("S1 sees the higher term of S5")),
+        (count("All links are healed"), count("S1 hears of a higher term from S5")),
         (1, 1),
         "{:?}",
         watched.headlines

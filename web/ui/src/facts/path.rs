@@ -46,7 +46,7 @@ impl Station {
 
     /// Returns the station to which the main button leads from the end of this station: the next one that is new to the learner.
     pub(crate) fn following(self, progress: &Progress) -> Self {
-        // The progress doesn't record tasks, so a task follows whenever its lesson has just ended.
+        // A task follows whenever its lesson has just ended.
         if let Self::Lesson(number) = self {
             return Self::Task(number);
         }
@@ -85,7 +85,7 @@ impl Station {
         }
     }
 
-    /// Whether the station has nothing new for the learner. A task is behind a learner who has gone on from its lesson.
+    /// Whether the station has nothing new for the learner. A skipped task is behind a learner who has gone on from its lesson.
     pub(crate) fn is_done(self, progress: &Progress) -> bool {
         match self {
             Self::Tour => progress.has(TOUR),
@@ -93,7 +93,7 @@ impl Station {
             Self::Lesson(number) => progress.has_lesson(number),
             Self::Task(number) => {
                 let is_in_lesson = progress.place.as_ref().is_some_and(|(name, _)| number_of(name) == Some(number));
-                progress.has_lesson(number) && !is_in_lesson
+                progress.has_task(number) || progress.has_lesson(number) && !is_in_lesson
             }
             Self::Exam => progress.open_exercises().next().is_none(),
         }

@@ -65,6 +65,10 @@ pub(crate) fn is_exercise(name: &str) -> bool {
     number_of(name).is_some_and(|number| number >= EXAM)
 }
 
+fn name_of_task(lesson: u32) -> String {
+    format!("task-{lesson}")
+}
+
 impl Progress {
     /// Reads the stored text. Ignores unknown words, which may come from another version.
     pub(crate) fn read(text: &str) -> Self {
@@ -146,6 +150,17 @@ impl Progress {
             self.done.retain(|done| done.split_once('=').is_none_or(|(other, _)| other != name));
             self.done.push(format!("{name}={moves}"));
         }
+    }
+
+    /// Records that the student has solved the task of this lesson.
+    pub(crate) fn solved_task(&mut self, lesson: u32) {
+        if !self.has_task(lesson) {
+            self.done.push(name_of_task(lesson));
+        }
+    }
+
+    pub(crate) fn has_task(&self, lesson: u32) -> bool {
+        self.has(&name_of_task(lesson))
     }
 
     /// Returns the smallest number of moves of a successful attack on this level.

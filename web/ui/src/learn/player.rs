@@ -76,7 +76,8 @@ pub(crate) fn notice(notice: &Notice) -> Html {
     if notice.about == About::Success {
         html! { <span class="done" aria-hidden="true">{ &notice.text }</span> }
     } else {
-        html! { <span class="wrong" role="alert">{ &notice.text }</span> }
+        // The same complaint gets a new element each time, so that it flashes and is announced again.
+        html! { <span class="wrong" role="alert"><span key={notice.number} class="complaint">{ &notice.text }</span></span> }
     }
 }
 

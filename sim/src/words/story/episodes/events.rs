@@ -202,7 +202,7 @@ impl Happening {
                 server,
                 event: Event::SteppedDown { reason: StepDownReason::HigherTerm { from }, .. },
             } => {
-                format!("{server} sees the higher term of {from}, and steps down as leader.")
+                format!("{server} hears of a higher term from {from}, and steps down as leader.")
             }
             TraceEvent::Commanded(Command::Compact { server }) => match self.repeats {
                 0 => format!("{server} replaces its old entries with a snapshot."),

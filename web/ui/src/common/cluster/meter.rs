@@ -35,6 +35,12 @@ pub(crate) fn meter(state: &State, lesson: &LessonState) -> Option<Meter> {
     staging.primer.shows(concept).then(|| translated(meter, &staging.primer.words))
 }
 
+/// Returns the lab's meter for a task or an attack. Their slow clock shows a finished write for long, so it counts all its copies.
+pub(crate) fn meter_of_free_play(state: &State) -> Option<Meter> {
+    let meter = state.run.headline.meter.as_deref()?.clone();
+    Some(if meter.counts == Counts::Copies { with_later_copies(meter, &state.run.view) } else { meter })
+}
+
 /// Names the two candidates of a meter that has a rival.
 fn name_candidates(meter: &mut Meter, words: &Words) {
     let Some(rival) = &mut meter.rival else { return };

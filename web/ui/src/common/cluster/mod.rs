@@ -11,7 +11,7 @@ use raftarium_sim::levels::entry_at;
 use raftarium_sim::{Command, PacketView, Setup, View, World};
 use yew::prelude::*;
 
-pub(crate) use self::meter::{meter, translated};
+pub(crate) use self::meter::{meter, meter_of_free_play, translated};
 use crate::common::staging::{Audience, Staging};
 use crate::facts::ease::Ease;
 use crate::facts::mistaken::Mistaken;
@@ -169,7 +169,8 @@ fn action(input: Input, state: &State) -> Action {
         }
         Input::Partition(_) | Input::MissedLine => {
             let usual = "All servers are on one side of this line. Draw it between them.";
-            let words = tour.map_or(usual, |tour| tour.language().page("missed"));
+            let asking = tour.filter(|tour| tour.challenge().is_none());
+            let words = asking.map_or(usual, |tour| tour.language().page("missed"));
             NoticeAction::Complain(About::Command, words.to_owned()).into()
         }
     }

@@ -44,7 +44,7 @@ impl Click {
         match self {
             _ if is_crashed => Command::Restart { server },
             Self::CrashOrRestart => Command::Crash { server },
-            Self::CutOff => Command::Partition { groups: vec![vec![server]] },
+            Self::CutOff => Command::Isolate { server },
             Self::TimeOut => Command::TimeOut { server },
         }
     }

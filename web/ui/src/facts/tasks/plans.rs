@@ -30,9 +30,9 @@ pub(super) struct Plan {
 const WRITE: Step = step(Goal::Written(0), "Press Write.");
 const CRASH_FOLLOWER: Step = step(Goal::FollowerAway, "Click a follower to crash it.");
 
-/// The first task is for a cluster that has left a lesson in the middle. The last three are for learners who have met the usual
-/// task of their lesson as a challenge of the tour. A stored task has a position in this list.
-pub(super) static TASKS: [Plan; 14] = [
+/// The first task is for a cluster that has left a lesson in the middle. The last five are for learners who have finished the
+/// tour, which has already shown them the usual tasks of these lessons. A stored task has a position in this list.
+pub(super) static TASKS: [Plan; 16] = [
     Plan {
         lesson: 0,
         goal: "Get a write saved.",
@@ -150,7 +150,7 @@ pub(super) static TASKS: [Plan; 14] = [
         lesson: 1,
         goal: "Make a write wait. Then get it saved by restarting a single server.",
         steps: &[
-            step(Goal::Stuck, "Crash three followers, and press Write."),
+            step(Goal::Waiting, "Crash three followers, and press Write."),
             step(Goal::Resumed, "Restart one of the three. If the client has given up, press Write again."),
         ],
         click: Some(Click::CrashOrRestart),
@@ -169,8 +169,8 @@ pub(super) static TASKS: [Plan; 14] = [
         moral: "A term can end without a leader. The servers then try again in the next term.",
     },
     Plan {
-        lesson: 4,
-        goal: "Get a write into the leader's log only. Then make that server delete it.",
+        lesson: 3,
+        goal: "Get a write into the leader's log only. Then make the next leader replace it with a new write.",
         steps: &[
             step(Goal::LeaderAlone, "Click the leader to cut it off from the others."),
             step(Goal::Stranded, "Press Write before the others have elected a new leader."),
@@ -179,6 +179,35 @@ pub(super) static TASKS: [Plan; 14] = [
         click: Some(Click::CutOff),
         controls: &[Control::Write],
         moral: "The entry was never committed, so the new leader's log could replace it.",
+    },
+    Plan {
+        lesson: 4,
+        goal: "Let a follower miss a write. Then make the next leader repair its log.",
+        steps: &[
+            CRASH_FOLLOWER,
+            WRITE,
+            step(
+                Goal::RepairedByNewLeader,
+                "Crash the leader. When another server leads, restart both crashed servers.",
+            ),
+        ],
+        click: Some(Click::CrashOrRestart),
+        controls: &[Control::Write],
+        moral: "The new leader had the write, because nobody without it could have won.",
+    },
+    Plan {
+        lesson: 5,
+        goal: "Stop all writes without crashing a server. Then get a write saved again.",
+        steps: &[
+            step(
+                Goal::NoMajorityAnywhere,
+                "One cut always leaves a majority on one side. Cut off three servers, one by one.",
+            ),
+            step(Goal::Written(0), "Press Heal, and then Write."),
+        ],
+        click: Some(Click::CutOff),
+        controls: &[Control::Write],
+        moral: "Without a majority in any group, Raft waits instead of risking two different logs.",
     },
 ];
 

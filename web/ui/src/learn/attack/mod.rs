@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use self::tools::Tools;
 use crate::browser::focus::recover;
-use crate::common::cluster::Cluster;
+use crate::common::cluster::{Cluster, meter_of_free_play};
 use crate::common::header::{Tab, places};
 use crate::common::logs::Log;
 use crate::common::share::share;
@@ -77,7 +77,7 @@ fn AttackPlayer(Props { state, attack }: &Props) -> Html {
     );
 
     // The card of a decision has its own count.
-    let meter = if attack.phase == Phase::Decision { None } else { state.run.headline.meter.as_deref().cloned() };
+    let meter = if attack.phase == Phase::Decision { None } else { meter_of_free_play(state) };
     let player = Player {
         name: "Attack".to_owned(),
         class,

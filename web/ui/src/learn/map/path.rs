@@ -125,13 +125,13 @@ impl Course<'_> {
         html! { <button type="button" class="station" aria-current={current} {onclick}>{ face }</button> }
     }
 
-    /// Returns the minutes of a station, or that it is done. The progress doesn't record whether a task was solved.
+    /// Returns the minutes of a station, or that it is done. A skipped task isn't done.
     fn aside(&self, station: Station) -> String {
-        if station.is_done(self.progress) && !matches!(station, Station::Task(_)) {
-            "✓ done".to_owned()
-        } else {
-            format!("{} min", station.minutes(self.progress))
-        }
+        let is_done = match station {
+            Station::Task(number) => self.progress.has_task(number),
+            _ => station.is_done(self.progress),
+        };
+        if is_done { "✓ done".to_owned() } else { format!("{} min", station.minutes(self.progress)) }
     }
 
     /// Returns the action that opens a station. An unfinished station continues where the learner has left it.

@@ -8,14 +8,17 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::story::{Counts, Meter};
 use yew::prelude::*;
 
-use crate::common::cluster::translated;
+use crate::common::cluster::{meter_of_free_play, translated};
 use crate::common::words::coloured;
 use crate::facts::tasks::{is_refused_for_its_log, reached_by};
 use crate::learn::wording::Wording;
+use crate::picture::primer::Concept;
 use crate::state::State;
 
+const REFUSED: &str = "now_refused";
+
 pub(super) fn meter(state: &State, wording: Wording<'_>) -> Option<Meter> {
-    let meter = state.run.headline.meter.as_deref()?.clone();
+    let meter = meter_of_free_play(state)?;
     Some(if wording.is_translated() { translated(meter, &wording.picture()) } else { meter })
 }
 
@@ -28,12 +31,18 @@ pub(super) fn sentence(state: &State, wording: Wording<'_>) -> Option<Html> {
         return None;
     }
 
-    if !wording.is_translated() {
-        return Some(coloured(&headline.line.text, view));
-    }
+    let Some(tour) = wording.tour() else { return Some(coloured(&headline.line.text, view)) };
+
+    // The lab explains a refusal with indexes, which the tour never introduces.
     let meter = headline.meter.as_deref()?;
-    let general = wording.page(general_sentence(meter, view), "");
-    Some(coloured(&general.replace("{server}", &meter.by.to_string()), view))
+    let key = general_sentence(meter, view);
+    if wording.is_translated() || key == REFUSED {
+        return Some(coloured(&tour.language().page(key).replace("{server}", &meter.by.to_string()), view));
+    }
+
+    // The lab's second sentence is usually about commits.
+    let knows_commits = tour.primer().shows(Concept::Committed);
+    Some(coloured(if knows_commits { &headline.line.text } else { headline.line.lead() }, view))
 }
 
 /// Returns the key of the sentence that says what the meter counts, and what follows from the count.
@@ -45,7 +54,7 @@ fn general_sentence(meter: &Meter, view: &View) -> &'static str {
         Counts::Votes if meter.is_enough() => "now_elected",
         Counts::Copies if meter.is_enough() => "now_committed",
         _ if !reaches_majority => "now_no_majority",
-        Counts::Votes if counter.is_some_and(|server| is_refused_for_its_log(server, view)) => "now_refused",
+        Counts::Votes if counter.is_some_and(|server| is_refused_for_its_log(server, view)) => REFUSED,
         Counts::Votes => "now_voting",
         Counts::Copies => "now_copying",
         Counts::Reach => "now_leading",

@@ -14,6 +14,8 @@ use crate::state::{Action, Dispatch, RunAction, State, latest};
 /// The task about membership asks for this many members, and has no button that adds a server.
 const MEMBERS_MIN: usize = 4;
 
+const HEAL: &str = "Repairs the network, and restarts all crashed servers";
+
 /// Returns the buttons, followed by the button for the `hint`. They keep their places, and a button without a purpose is unavailable.
 pub(super) fn controls(dispatch: &Dispatch, state: &State, task: Task, hint: Html) -> Html {
     let wording = Wording::of(state);
@@ -26,7 +28,8 @@ pub(super) fn controls(dispatch: &Dispatch, state: &State, task: Task, hint: Htm
             }
         });
         let unavailable = action(control, state).is_none().then_some("true");
-        html! { <button type="button" class="button" aria-disabled={unavailable} {onclick}>{ label(control, wording) }</button> }
+        let title = (control == Control::Heal).then(|| wording.page("heal_about", HEAL).to_owned());
+        html! { <button type="button" class="button" {title} aria-disabled={unavailable} {onclick}>{ label(control, wording) }</button> }
     };
 
     // In the task of a lesson, the student can always draw a line through the network.

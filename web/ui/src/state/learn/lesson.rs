@@ -252,6 +252,13 @@ impl LessonState {
         self.guide.is_none() || server.role.is_some()
     }
 
+    /// Returns the reason why a click on this object marks nothing, although the beat asks for marks.
+    pub(in crate::state) fn refusal_to_mark(&self, object: Selection, view: &View) -> Option<&str> {
+        let server = view.servers.iter().find(|server| object == Selection::Server(server.id))?;
+        let language = self.tour()?.language();
+        (self.group_size().is_some() && !self.may_mark(server)).then(|| language.page("crashed_voter"))
+    }
+
     /// Returns the server whose click gives this answer: the server that the file names, or the whole text of the answer.
     pub(crate) fn server_of(choice: &Choice) -> Option<NodeId> {
         choice.server.or_else(|| choice.text.strip_prefix('S')?.parse().ok().map(NodeId))

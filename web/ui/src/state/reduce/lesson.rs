@@ -63,6 +63,10 @@ impl State {
     pub(super) fn act_in_lesson(&mut self, lesson: &LessonState, action: Action) {
         match action {
             Action::Panel(PanelAction::Select(object)) => {
+                if let Some(reason) = lesson.refusal_to_mark(object, &self.run.view) {
+                    return self.complain(About::Command, reason.to_owned());
+                }
+                self.notice = None;
                 self.carry_out(lesson, lesson.pick(object, &self.run.view, &self.visitor.progress));
             }
             Action::Playback(PlaybackAction::PauseAt(at)) => self.drag_beat(lesson, at),

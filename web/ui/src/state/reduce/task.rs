@@ -65,9 +65,16 @@ impl State {
     pub(super) fn follow_task(&mut self) {
         let Some(task) = self.place.task() else { return };
         let now = task.after(&self.run.view);
-        if now != task {
-            self.place.update_task(now);
-            self.panel_version = self.version;
+        if now == task {
+            return;
+        }
+
+        self.place.update_task(now);
+        self.panel_version = self.version;
+        if let Some(lesson) = now.lesson()
+            && now.is_done()
+        {
+            Rc::make_mut(&mut self.visitor.progress).solved_task(lesson);
         }
     }
 }

@@ -54,7 +54,7 @@ fn the_hint_of_each_challenge_solves_it_and_again_resets_it() {
         let mut state = open(screen);
         for action in moves {
             assert!(!is_done(&state), "{screen}");
-            state = play(state, action, 80);
+            state = play(state, action, 120);
         }
         assert!(is_done(&state), "{screen}");
 
@@ -112,3 +112,10 @@ fn random_play_never_blocks_the_tour_or_changes_a_later_screen(part: Part) {
     }
 }
 test_in_two_parts!(random_play_never_blocks_the_tour_or_changes_a_later_screen);
+
+#[test]
+fn a_click_on_the_crashed_voter_says_why_it_marks_nothing() {
+    let refused = play(play(open("pick"), click(2), 50), click(1), 0);
+    assert_eq!(refused.notice.as_ref().map(|notice| &*notice.text), Some("A crashed server can’t vote."));
+    assert!(play(refused, click(4), 0).notice.is_none());
+}

@@ -35,7 +35,7 @@ fn restart(ids: &[u64]) -> Vec<Command> {
 
 fn solutions() -> Vec<Solution> {
     let [one, two, five] = [1, 2, 5].map(NodeId);
-    let cut = |server| vec![Command::Partition { groups: vec![vec![server]] }];
+    let cut = |server| vec![Command::Isolate { server }];
     let (put, heal) = (|| vec![write(1)], || vec![Command::HealAll]);
     let read = request(ClientId(1), Op::Read { key: "mine".into(), by: ReadBy::Index });
     let remove = Command::ChangeMembership { server: one, changes: vec![Change::Remove(two)], how: Transition::Auto };
@@ -53,9 +53,11 @@ fn solutions() -> Vec<Solution> {
         vec![cut(two), heal()],
     ];
     let after_tour = [
-        (1, vec![(crash(&[3, 4, 5]), 100), (put(), 100), (restart(&[3]), 1_000)]),
+        (1, vec![(crash(&[3, 4, 5]), 100), (put(), 10), (restart(&[3]), 1_000)]),
         (2, vec![(crash(&[1, 2, 3]), 1_000), (restart(&[3]), 1_500)]),
-        (4, vec![(cut(one), 20), (put(), 1_000), (heal(), 500), (vec![write(2)], 1_000)]),
+        (3, vec![(cut(one), 20), (put(), 1_000), (heal(), 500), (vec![write(2)], 1_000)]),
+        (4, vec![(crash(&[5]), 100), (put(), 500), (crash(&[1]), 1_500), (restart(&[1, 5]), 1_000)]),
+        (5, vec![([cut(one), cut(two), cut(five)].concat(), 100), (heal(), 1_500), (put(), 1_000)]),
     ];
 
     let unhurried = |moves: Vec<Vec<Command>>| moves.into_iter().map(|commands| (commands, 1_000)).collect();
@@ -91,10 +93,11 @@ fn each_task_ends_after_its_steps_and_not_before() {
         assert_eq!(state.run.view.servers[0].log.is_empty(), lesson < NO_OP_LESSON, "the no-op of task {lesson}");
 
         for next in &moves {
-            assert!(!task(&state).is_done(), "task {lesson} {progress}");
+            assert!(!task(&state).is_done() && !state.visitor.progress.has_task(lesson), "task {lesson} {progress}");
             state = play(state, next);
         }
         assert!(task(&state).is_done(), "task {lesson} {progress}: {:?}", task(&state));
+        assert!(Progress::read(&state.visitor.progress.to_text()).has_task(lesson));
     }
 }
 
@@ -115,7 +118,7 @@ fn no_two_tasks_of_a_learner_have_the_same_solution() {
 
 #[test]
 fn a_write_that_its_own_leader_commits_starts_the_task_again() {
-    for (lesson, progress) in [(6, ""), (4, "tour")] {
+    for (lesson, progress) in [(6, ""), (3, "tour")] {
         let stranded = [(crash(&[3, 4, 5]), 100), (vec![write(1)], 100)].iter().fold(open(lesson, progress), play);
         assert_eq!(task(&stranded).position(), (3, 3));
 
