@@ -33,7 +33,7 @@ test("the map shows the path, the minutes and the place, and leads back to that 
 
 test("the tour comes first, and the map remembers its chapter", async (t) => {
   const { page, person } = await meet(visit, t, "#learn");
-  assert.match(await page.locator(".station").first().textContent(), /^The tour: Raft in ten minutes/);
+  assert.match(await page.locator(".station").first().textContent(), /^Raft in ten minutes The tour/);
   assert.deepEqual(await page.locator("main .primary").allTextContents(), ["Take the tour"]);
 
   await person.button("Take the tour").click();

@@ -67,7 +67,7 @@ impl Course<'_> {
             Some(place) => html! { <tour::Stop {place} /> },
             None => self.aside(Station::Tour).into(),
         };
-        let face = html! { <><strong>{ format!("The tour: {TOUR_TITLE}") }</strong>{ " " }<small>{ aside }</small></> };
+        let face = html! { <><strong>{ TOUR_TITLE }</strong>{ " " }<small>{ "The tour · " }{ aside }</small></> };
         self.row("▶", &[Station::Tour], self.button(Station::Tour, face))
     }
 
