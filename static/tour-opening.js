@@ -11,6 +11,9 @@
   /** @type {import("./opening-rings.js").ClosestRing} */
   const closestRing = Reflect.get(globalThis, "closestRing");
 
+  /** A program that has started has cleared `#app`, and would never remove the download from it again. */
+  let hasStarted = false;
+
   const NEXT = ".step-bar .primary";
   const BACK = ".step-bar button:first-child";
   /** @type {Record<string, string>} */
@@ -71,7 +74,7 @@
   const followAddress = () => {
     const { language, screen } = addressed();
     if (!screen) {
-      if (opening.contains(download)) app.append(download);
+      if (!hasStarted && opening.contains(download)) app.append(download);
       close();
       return;
     }
@@ -167,6 +170,7 @@
   addEventListener("keydown", hearKey, true);
   observer.observe(app, { childList: true, subtree: true });
   addEventListener("TrunkApplicationStarted", () => {
+    hasStarted = true;
     const handOverElsewhere = () => opening.isConnected || handOver();
     addEventListener("hashchange", handOverElsewhere);
     handOverElsewhere();

@@ -174,6 +174,18 @@ test("a later screen and a language without generated screens show the download,
   }
 });
 
+test("a later screen that is asked for while the tour's files load leaves no download behind", async (t) => {
+  const page = await newTab(t);
+  const sendTour = await hold(page, /\/tour\/lesson\.json$/);
+  await Promise.all([page.waitForRequest(/\/tour\/lesson\.json$/), page.goto(`${visit.url}#tour`)]);
+
+  await page.evaluate(() => (location.hash = "#tour&screen=choose"));
+  await page.locator("#tour-opening").waitFor({ state: "detached" });
+  sendTour();
+  await page.locator('#app > .tour[data-screen="choose"]').waitFor();
+  assert.equal(await page.locator("#app > .starting").count(), 0);
+});
+
 test("the page with the preview of a language leads to the first screen", async (t) => {
   for (const [tag, link] of [
     ["en", "#tour"],
