@@ -103,7 +103,8 @@ async function position(key) {
   const [part, parts] = numbers.map(Number);
   const next = document.querySelector("#next-step");
   // The buttons that mark servers stay when both groups are complete.
-  const waits = next?.ariaDisabled === "true";
+  const isOff = next?.ariaDisabled === "true";
+  const waits = isOff || ["Show the answer", "Choose for me"].includes(next?.textContent ?? "");
   const choices = waits ? [...document.querySelectorAll(".player .choices button")] : [];
   /** @type {HTMLInputElement | null} */
   const slider = document.querySelector(".player .try input");
@@ -114,7 +115,7 @@ async function position(key) {
     answers: slider?.value === "0" ? Number(slider.max) : marks ? 0 : choices.length,
     marks,
     offersDeeper: document.querySelector(".player .deeper") !== null,
-    ends: part === parts && choices.length === 0 && (waits || next?.textContent !== "Next"),
+    ends: part === parts && choices.length === 0 && (isOff || next?.textContent !== "Next"),
   };
 }
 
