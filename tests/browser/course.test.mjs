@@ -3,22 +3,24 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sharedVisit } from "./harness.mjs";
-import { STILL, eventually, hash, meet } from "./person.mjs";
+import { STILL, eventually, go, hash, meet } from "./person.mjs";
 
 const visit = await sharedVisit({ hasTouch: true });
 
 const panel = (page) => page.getByRole("region", { name: "Lesson", exact: true });
 const answers = (page) => panel(page).getByRole("group", { name: "Answers" }).getByRole("button");
 
+const mainButton = (page) => page.locator("#next-step");
+
 /** The ways to continue, and to give an answer. */
 const WAYS = {
   keyboard: { next: (page) => page.keyboard.press("PageDown"), answer: (page, number) => page.keyboard.press(`${number + 1}`) },
-  mouse: { next: (page) => page.getByRole("button", { name: "Next", exact: true }).click(), answer: (page, number) => answers(page).nth(number).click() },
-  touch: { next: (page) => page.getByRole("button", { name: "Next", exact: true }).tap(), answer: (page, number) => answers(page).nth(number).tap() },
+  mouse: { next: (page) => mainButton(page).click(), answer: (page, number) => answers(page).nth(number).click() },
+  touch: { next: (page) => mainButton(page).tap(), answer: (page, number) => answers(page).nth(number).tap() },
 };
 
 /** The button at the end of a lesson. */
-const end = (page) => page.getByRole("button", { name: /^(Next lesson|To the exam|Next exercise|Your result)$/ });
+const end = (page) => page.getByRole("button", { name: /^(Try it yourself|Next exercise|Your result)$/ });
 
 /** Follows a lesson to its last beat. Gives the first answer to the first question, the second one to the next, and so on. */
 async function follow(page, { next, answer }) {
@@ -26,7 +28,8 @@ async function follow(page, { next, answer }) {
   for (let questions = 0; (await last.count()) === 0; ) {
     const before = await panel(page).innerText();
     const choices = await answers(page).count();
-    const waits = await page.getByRole("button", { name: "Next", exact: true }).isDisabled();
+    // The buttons that mark servers stay when both groups are complete.
+    const waits = choices > 0 && ((await mainButton(page).isDisabled()) || (await mainButton(page).innerText()) !== "Next");
     if (waits) await answer(page, questions++ % choices);
     else await next(page);
     await eventually(`a beat follows “${before}”`, async () => (await panel(page).innerText()) !== before);
@@ -38,7 +41,7 @@ test("the course continues at its last beat", async (t) => {
   await person.button("Play").waitFor();
   await person.goTo("Learn");
   await person.button(/^Lesson 1:/).click();
-  await page.getByText("One server is not enough").waitFor();
+  await page.getByRole("banner").getByText("One server is not enough").waitFor();
   await person.button("Next").click();
   await eventually("the address names the beat", async () => (await hash(page)) === "#lesson=01-one-server-is-not-enough&step=2");
   const text = await panel(page).innerText();
@@ -75,14 +78,16 @@ test("a beat plays at once, repeats on demand, and waits for the student", async
 /** Lessons 1 and 2 have each kind of question: a choice, a server, a message, marks and a slider. */
 const LESSONS_WITH_EACH_QUESTION = 2;
 
-/** Follows the course from its start, through `count` lessons. */
+/** Follows the first `count` lessons, each of them until its task. */
 async function followCourse(t, way, count) {
   const { page } = await meet(visit, t, "#lesson=1", STILL);
   const { scenarios } = await (await fetch(`${visit.url}lessons/index.json`)).json();
-  for (const { title } of scenarios.slice(0, count)) {
+  for (const { number, title } of scenarios.slice(0, count)) {
+    await go(page, `#lesson=${number}`);
     await page.getByText(title, { exact: true }).waitFor();
     await follow(page, way);
     await end(page).click();
+    await page.getByRole("region", { name: "Task" }).waitFor();
   }
 }
 
@@ -100,7 +105,7 @@ test("two majorities share a server", async (t) => {
   await answers(page).nth(3).tap();
   await page.keyboard.press("2");
   await panel(page).getByText("Second group: S2").waitFor();
-  assert.ok(await person.button("Next").isDisabled(), "a mark is missing");
+  assert.equal(await mainButton(page).innerText(), "Show the answer", "a mark is missing");
   assert.deepEqual(await answers(page).evaluateAll((all) => all.map((one) => one.ariaPressed)), ["false", "true", "false", "false", "false"]);
   await person.server("S5").click();
   await panel(page).getByText("No other server is left.").waitFor();
@@ -196,10 +201,11 @@ test("the picture gives no answer away, and calls two leaders of one term alike"
   assert.deepEqual(await person.logGrid.getByRole("rowheader").getByText(/leader/).allTextContents(), ["leader", "leader"]);
 });
 
-test("the course leads to the map and the practice, and the search finds its words", async (t) => {
+test("the course leads to the exam and the practice, and the search finds its words", async (t) => {
   const { page, person } = await meet(visit, t, "#lesson=10&beat=99", STILL);
-  await person.button("See the map").click();
-  await eventually("the map is open", async () => (await hash(page)) === "#learn");
+  await person.button("Try it yourself").click();
+  await person.button("Skip the task").click();
+  await page.waitForURL(/#lesson=11-/);
   await page.goto(`${visit.url}#lesson=22&beat=99`);
   await person.button("Your result").click();
   await page.getByRole("dialog").getByRole("button", { name: "Practise with fresh questions" }).click();

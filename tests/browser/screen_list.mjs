@@ -47,7 +47,7 @@ export const SCREENS = {
     await person.page.getByRole("button", { name: /do with it/ }).click();
     await person.button("Step through").waitFor();
   }],
-  map: ["#learn", ({ page }) => page.getByText("Copying the log").waitFor()],
+  map: ["#learn", (person) => person.button(/^Lesson 3: Copying the log/).waitFor()],
   practice: ["#practice=1.winners.1", (person) => person.button("Check").click()],
   lecture: ["#lecture=raft-in-50-minutes", ({ page }) => page.locator("main.slide").waitFor()],
   "exercise-form": [RUN, (person) => person.teach("Make an exercise from your run…")],

@@ -87,7 +87,7 @@ test("a click, a button or a digit crashes any server, without a verdict", async
   }
 });
 
-test("a challenge has a hint, buttons and receipts, and keeps its caption when it is solved", async (t) => {
+test("a challenge has a hint, buttons and receipts, and its conclusion replaces its goal", async (t) => {
   const { page, person } = await open(t, "your-faults", {});
   const text = (key) => page.getByText(english.texts[key]);
   await person.button(english.page.heal, { disabled: true }).waitFor();
@@ -97,18 +97,20 @@ test("a challenge has a hint, buttons and receipts, and keeps its caption when i
   const receipt = page.getByRole("img", { name: `x=2, ${english.page.kept}` });
   await person.button(english.page.write).click();
   await receipt.waitFor();
+  assert.equal(await text("your-faults.done").count(), 0);
   await person.button(english.page.crash_leader).click();
   await page.getByLabel(/^S[2-5], leader/).first().waitFor();
-  assert.equal(await text("your-faults.done").count(), 0);
-  await person.button(english.page.heal).click();
   await text("your-faults.done").waitFor();
-  assert.ok((await text("your-faults").isVisible()) && (await receipt.isVisible()));
+  assert.equal(await text("your-faults").count(), 0);
+  assert.ok(await receipt.isVisible());
+  await person.button(english.page.heal).click();
+  await person.button(english.page.heal, { disabled: true }).waitFor();
 
   await person.button(english.page.reset).click();
   await receipt.waitFor({ state: "detached" });
   await page.keyboard.press("5");
   await person.button(english.page.heal, { disabled: false }).waitFor();
-  await person.button("Next").click();
+  await person.button(english.page.skip).click();
   await reach(page, "rules");
 });
 
@@ -201,9 +203,9 @@ test("on a projector, a clicker reveals an answer and goes back across chapters"
   await page.getByText("The answer is “Two”.").waitFor();
 });
 
-test("the end leads to the lessons, the attacks and the lab, and the browser's Back returns", async (t) => {
+test("the end leads to the course and the lab, and the browser's Back returns", async (t) => {
   const { page } = await open(t, "rules");
-  for (const [way, address] of Object.entries({ lessons: /#lesson=01/, attacks: /#attack=0?1/, lab: /run=/ })) {
+  for (const [way, address] of Object.entries({ continue: /#attack=01/, lab: /#seed=/ })) {
     await page.getByRole("button", { name: english.page[way] }).click();
     await page.waitForURL(address);
     await page.goBack();

@@ -97,7 +97,7 @@ test(`three tabs with reloads lose no work (RAFTARIUM_SEEDS=${SEED})`, async (t)
   for (const tab of tabs) {
     await tab.showMap();
     await tab.sees("10 of 12 exercises are left");
-    await tab.sees("1 of 9 attacks won");
+    await tab.button(/^Attack 1: .* done$/).waitFor();
     assert.deepEqual(tab.problems, []);
   }
 });
