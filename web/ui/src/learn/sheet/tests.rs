@@ -35,7 +35,7 @@ const FIGURE_2: [[&str; 3]; 22] = [
     ["Leaders: the response", "Applying entries", "then answers the client"],
     ["Leaders: matchIndex", "Commitment by a majority", "copies that followers have acknowledged"],
     ["Leaders: N on a majority", "Commitment by a majority", "once a majority has stored it"],
-    ["Leaders: N of currentTerm", "Commitment of earlier terms", "never commits an entry of an earlier term"],
+    ["Leaders: N of currentTerm", "The commit rule", "never commits an entry of an earlier term"],
 ];
 
 fn text() -> String {
