@@ -152,7 +152,7 @@ impl Call<'_> {
         }
 
         let mut rules =
-            vec![(TERM, term), ("Is the vote still free?", vote), ("Is the candidate's log at least as new?", log)];
+            vec![(TERM, term), ("Is the vote still free?", vote), ("Is the candidate's log up to date?", log)];
         rules.extend(priority);
         rules
     }
