@@ -83,7 +83,7 @@ export const plain = (text) => text.replace(/(?:\*\*|\[\[)([^*\]|]+)[^*\]]*(?:\*
 /** Whether the page shows the first beat of the story with this title. Runs in the page. @param {string} title */
 function isOpen(title) {
   const place = document.querySelector(".bar .place");
-  return place?.textContent?.includes(title) && place.querySelector(".dots")?.ariaLabel?.startsWith("Step 1 of");
+  return place?.textContent?.includes(title) && place.querySelector(".step-count")?.ariaLabel?.startsWith("Step 1 of");
 }
 
 /**

@@ -9,12 +9,9 @@ use crate::common::header::{Tab, places};
 use crate::common::questions::questions_button;
 use crate::common::share::share;
 use crate::facts::progress::{EXAM, EXERCISES, LESSONS};
-use crate::state::learn::lesson::{Learning, LessonState};
+use crate::state::learn::lesson::{Learning, LessonState, StepCount};
 use crate::state::use_dispatch;
 use crate::widgets::drop::drop_down;
-
-/// With more beats, numbers replace the dots.
-const DOTS_MAX: usize = 12;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -66,27 +63,21 @@ fn place(lesson: &LessonState) -> Html {
     html! {
         <p class="place">
             <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ &lesson.file.title }</strong></span>
-            { dots(lesson) }
+            { step_count(lesson) }
         </p>
     }
 }
 
-/// Returns the position in the lesson, with a dot for each beat.
-fn dots(lesson: &LessonState) -> Html {
-    let (beat, count) = (lesson.beat + 1, lesson.visible_len());
-    let dots = (1..=count).filter(|_| count <= DOTS_MAX).map(|dot| {
-        let class = if dot == beat {
-            "here"
-        } else if dot < beat {
-            "past"
-        } else {
-            ""
-        };
-        html! { <span {class} /> }
-    });
-    html! {
-        <span class="dots" role="img" aria-label={format!("Step {beat} of {count}")}>{ for dots }if count > DOTS_MAX { { format!("{beat} of {count}") } }</span>
-    }
+/// Returns the position in the lesson: "3 of 5", "3.2 of 5" within an answer, or "Recap".
+fn step_count(lesson: &LessonState) -> Html {
+    let Some(StepCount { step, in_answer, count }) = lesson.step_count() else {
+        return html! { <span class="step-count">{ "Recap" }</span> };
+    };
+    let text = match in_answer {
+        Some(screen) => format!("{step}.{screen} of {count}"),
+        None => format!("{step} of {count}"),
+    };
+    html! { <span class="step-count" role="img" aria-label={format!("Step {text}")}>{ text }</span> }
 }
 
 /// Returns the outcome of a lesson, and all its checks.

@@ -15,7 +15,7 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::gallery::{Beat, Choice, Lesson, Path, Question, Scene, markup};
 use raftarium_sim::scenario::Focus;
 use raftarium_sim::{Command, Op, Run, ServerView, Shared, Timed, View};
-pub(crate) use recap::Recap;
+pub(crate) use recap::{Recap, StepCount};
 pub(crate) use scenes::minutes;
 #[cfg(test)]
 pub(super) use scenes::time_for;

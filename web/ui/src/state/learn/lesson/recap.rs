@@ -44,6 +44,15 @@ impl Recap {
     }
 }
 
+/// The position among the beats that a learner sees. All numbers count from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct StepCount {
+    pub(crate) step: usize,
+    /// The beat of the answer that is playing.
+    pub(crate) in_answer: Option<usize>,
+    pub(crate) count: usize,
+}
+
 impl Wanted {
     /// Returns the request with which the path opens a lesson.
     pub(crate) fn lesson_on_path(number: u32, progress: &Progress) -> Self {
@@ -62,6 +71,18 @@ impl LessonState {
     /// see it, so nothing is skipped from there.
     pub(super) fn following_beat(&self) -> usize {
         if self.recap.contains(self.beat) { self.beat + 1 } else { self.recap.first_new_from(self.beat + 1) }
+    }
+
+    /// Returns the position without the skipped beats. `None` on a skipped beat.
+    pub(crate) fn step_count(&self) -> Option<StepCount> {
+        if self.recap.contains(self.beat) {
+            return None;
+        }
+        let new_before = |end: usize| (0..end).filter(|beat| !self.recap.contains(*beat)).count();
+
+        // The positions of a slider are alternatives within one step.
+        let in_answer = if self.slider().is_some() { None } else { self.answer.map(|(_, beat)| beat + 1) };
+        Some(StepCount { step: new_before(self.beat) + 1, in_answer, count: new_before(self.visible_len()) })
     }
 
     /// Whether this is the first beat before which the learner has skipped something.

@@ -74,6 +74,32 @@ fn after_the_tour_next_shows_each_new_beat_once_and_no_recap() {
 }
 
 #[test]
+fn the_position_counts_the_steps_that_the_learner_sees() {
+    for file in File::all() {
+        let whole = file.open(&Wanted::lesson_on_path(file.number, &Progress::default()));
+        for entered in [walk(file.open_after_tour()), walk(whole)] {
+            for (step, state) in (1..).zip(&entered) {
+                let expected = StepCount { step, in_answer: None, count: entered.len() };
+                assert_eq!(lesson(state).step_count(), Some(expected), "{}", file.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_skipped_step_has_no_position_and_an_answer_counts_its_screens() {
+    let after_tour = |number| File::all().find(|file| file.number == number).expect("a lesson").open_after_tour();
+    assert_eq!(lesson(&turn(after_tour(1), Turn::Back)).step_count(), None);
+
+    let question = walk(after_tour(6)).into_iter().find(|state| lesson(state).has_choice()).expect("a question");
+    let first = turn(Rc::clone(&question), Turn::Answer(0));
+    let second = turn(Rc::clone(&first), Turn::Next);
+
+    let positions = [question, first, second].map(|state| lesson(&state).step_count().expect("a position"));
+    assert_eq!(positions.map(|it| (it.step, it.in_answer)), [(10, None), (10, Some(1)), (10, Some(2))]);
+}
+
+#[test]
 fn the_motion_of_a_skipped_recap_is_not_played() {
     for file in File::all() {
         for state in walk(file.open_after_tour()) {
