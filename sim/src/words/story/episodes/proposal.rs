@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Event, Membership, Node, NodeId};
+use raftarium_core::{EntryId, Event, Membership, Mistake, Node, NodeId};
 
 use super::meter::{Counts, Meter};
 use super::servers::Servers;
@@ -41,6 +41,8 @@ struct Confirmation {
 pub(super) struct Commit {
     decided: Option<Decided>,
     meter: Option<Meter>,
+    /// Whether the leader has broken the rule, and has not waited for a majority.
+    is_early: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -81,7 +83,9 @@ impl Proposal {
             {
                 let counted = timeline.reason(record.id).zip(servers.membership(server));
                 let meter = counted.and_then(|(reason, members)| self.meter_of(server, reason, members, servers));
-                self.commit = Some(Commit { decided: Decided::of(record, timeline), meter });
+                let is_early = servers.mistakes(server).has(Mistake::CommitWithoutMajority)
+                    && meter.as_ref().is_some_and(|meter| !meter.is_enough());
+                self.commit = Some(Commit { decided: Decided::of(record, timeline), meter, is_early });
                 true
             }
             // A later leader has gone on without the entry.
@@ -148,6 +152,12 @@ impl Proposal {
             Some(commit) => commit.meter.as_ref(),
             None => self.count.as_ref().map(|count| &count.meter),
         }
+    }
+
+    /// Returns the leader that treats the entry as committed without having waited for a majority.
+    pub(super) fn early_committer(&self) -> Option<NodeId> {
+        let commit = self.commit.as_ref().filter(|commit| commit.is_early)?;
+        Some(commit.meter.as_ref()?.by)
     }
 
     /// Returns the fate of an uncommitted entry, as the marks in the logs show it.

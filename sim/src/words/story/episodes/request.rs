@@ -60,6 +60,10 @@ impl Pending {
         self.proposals.iter().find(|proposal| proposal.commit.is_some()).or(self.proposals.last())
     }
 
+    fn early_committer(&self) -> Option<NodeId> {
+        self.proposal()?.early_committer()
+    }
+
     /// Whether the client goes from server to server, because it knows no leader.
     pub(super) fn is_searching(&self, reach: Reach<'_>) -> bool {
         let needs_leader = !matches!(self.request.op, Op::Read { by: ReadBy::Nothing, .. });
@@ -92,7 +96,7 @@ impl Pending {
 
     fn forgotten(&self, name: &str) -> Words {
         match self.proposal() {
-            Some(proposal) if proposal.commit.is_some() => committed_in_secret(name),
+            Some(proposal) if proposal.commit.is_some() => committed_in_secret(name, self.early_committer()),
             Some(proposal) if proposal.fate() == Fate::Doomed => {
                 running(format!("{name} can never commit, but the client doesn’t know it."))
             }
@@ -118,7 +122,7 @@ impl Pending {
             // The sentence stays while the answer of the leader travels, so that a write needs only two sentences.
             return match leader.filter(|leader| leader.knows_committed(proposal.entry.index)) {
                 Some(leader) => running(copies_first(name, leader, reach)),
-                None => committed_in_secret(name),
+                None => committed_in_secret(name, self.early_committer()),
             };
         }
         if proposal.fate() == Fate::Doomed {
@@ -149,11 +153,14 @@ impl Pending {
         let is_committed = self.proposal().is_some_and(|proposal| proposal.commit.is_some());
 
         let mut words = match answer {
-            Some(Answer::Committed { result, .. } | Answer::Read { result, .. }) => success(op, result),
+            Some(Answer::Committed { result, .. } | Answer::Read { result, .. }) => {
+                success(op, result, self.early_committer())
+            }
             None if is_read(op) => failed(format!("The client gets no answer to {name}, and gives up.")),
             None | Some(Answer::SessionEnded { .. }) => {
-                failed(format!("The client gives up, and can’t know whether {name} took effect."))
-                    .with_detail(is_committed.then(|| "In fact, it is committed.".into()))
+                failed(format!("The client gives up, and can’t know whether {name} took effect.")).with_detail(
+                    (is_committed && self.early_committer().is_none()).then(|| "In fact, it is committed.".into()),
+                )
             }
             Some(answer) if !is_read(op) && why::has_other_copies(world, *id) => {
                 failed(format!("One attempt of {name} fails, but another one may have taken effect."))
@@ -246,14 +253,25 @@ fn reading(key: &str, by: ReadBy, server: &ServerView, reach: Reach<'_>) -> Stri
     }
 }
 
-fn success(op: &Op, result: &KeyOutput) -> Words {
-    let (name, key) = (name(op), shorten(&op.key()));
+/// Says that a write is committed. A write that an `early` leader has taken without a majority doesn't deserve that word.
+fn committed(name: &str, early: Option<NodeId>) -> String {
+    match early {
+        Some(leader) => format!("{leader} hasn’t waited for a majority to store {name}"),
+        None => format!("{name} is committed"),
+    }
+}
+
+fn success(op: &Op, result: &KeyOutput, early: Option<NodeId>) -> Words {
+    let (committed, key) = (committed(&name(op), early), shorten(&op.key()));
     let text = match result {
         KeyOutput::Value(Some(value)) => format!("The client reads {key}={}.", shorten(value)),
         KeyOutput::Value(None) => format!("The client reads that {key} has no value."),
-        KeyOutput::Swapped(false) | KeyOutput::NotANumber => format!("{name} is committed, but {key} doesn’t change."),
-        KeyOutput::Number(sum) => format!("{name} is committed, and the client learns that {key} is {sum}."),
-        KeyOutput::Done | KeyOutput::Swapped(true) => format!("{name} is committed, and the client knows it."),
+        KeyOutput::Swapped(false) | KeyOutput::NotANumber => format!("{committed}, but {key} doesn’t change."),
+        KeyOutput::Number(sum) => format!("{committed}, and the client learns that {key} is {sum}."),
+        KeyOutput::Done | KeyOutput::Swapped(true) if early.is_some() => {
+            format!("{committed}, but the client hears “saved”.")
+        }
+        KeyOutput::Done | KeyOutput::Swapped(true) => format!("{committed}, and the client knows it."),
     };
     let detail = match result {
         KeyOutput::Swapped(false) => Some("The client learns that its condition was false.".into()),
@@ -263,8 +281,8 @@ fn success(op: &Op, result: &KeyOutput) -> Words {
     Words::new(Topic::Done, text).with_detail(detail)
 }
 
-fn committed_in_secret(name: &str) -> Words {
-    running(format!("{name} is committed, but the client doesn’t know it."))
+fn committed_in_secret(name: &str, early: Option<NodeId>) -> Words {
+    running(format!("{}, but the client doesn’t know it.", committed(name, early)))
 }
 
 const fn running(text: String) -> Words {
