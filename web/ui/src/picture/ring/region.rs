@@ -18,8 +18,8 @@ use crate::picture::words::{Word, Words, width_in_ems};
 use crate::widgets::geometry::{Point, px};
 use crate::widgets::term;
 
-/// The costs of a caption that a line crosses or that stands on another side, and of one that a client's line might
-/// cross later. A pixel of overlap costs 1, and a caption that costs more than [`TOLERATED`] is left out.
+/// The costs of a caption that a line crosses or that stands on another side, and of one that a client's message might
+/// cover later. A pixel of overlap costs 1, and a caption that costs more than [`TOLERATED`] is left out.
 const CROSSED: f64 = 100.0;
 const IN_THE_WAY: f64 = 0.5;
 const TOLERATED: f64 = 4.0;
@@ -201,14 +201,18 @@ fn room_for(lines: &[String], group: &Group, taken: &Obstacles, props: &Props) -
             return CROSSED + overlap;
         }
 
-        let is_hit = |routes: &[&Route]| routes.iter().any(|route| !Obstacles(vec![area]).is_free(&route.points));
+        let is_hit =
+            |area: Area, routes: &[&Route]| routes.iter().any(|route| !Obstacles(vec![area]).is_free(&route.points));
         let nearest = best(0..ring.servers.len(), |at| ring.servers[*at].distance(area.centre));
         let is_elsewhere = nearest.is_some_and(|at| !group.contains(&at))
             || cuts.divide.borders.iter().any(|border| is_between(border, server, area.centre));
-        if is_elsewhere || is_hit(&crossing) {
+        if is_elsewhere || is_hit(area, &crossing) {
             return CROSSED;
         }
-        overlap + if is_hit(&possible) { IN_THE_WAY } else { 0.0 }
+
+        // A message reaches about one line beyond its wire.
+        let with_margin = Area::frame(area.centre, Point::new(half.x + font, half.y + font));
+        overlap + if is_hit(with_margin, &possible) { IN_THE_WAY } else { 0.0 }
     };
 
     let mut choices = Vec::new();
@@ -248,6 +252,25 @@ mod tests {
     use crate::facts::reach::Reach;
     use crate::fixture;
     use crate::widgets::geometry::Size;
+
+    #[test]
+    fn a_caption_leaves_room_for_the_messages_of_the_client() {
+        let mut timeline = fixture::timeline(5);
+        timeline.dispatch(Command::Partition { groups: vec![vec![NodeId(1)]] }).expect("the server exists");
+
+        for (width, height) in [(390.0, 230.0), (620.0, 430.0), (620.0, 450.0), (930.0, 700.0)] {
+            let ring = Rc::new(Ring::sample(Size { width, height }, 5));
+            let cuts = Rc::new(Cuts::new(Reach::of(&timeline.view()), &ring));
+            let props = Props { ring: Rc::clone(&ring), cuts, regions: Vec::new(), clients: vec![0], ways: Vec::new() };
+            let mut taken = ring.room();
+            taken.0.truncate(ring.servers.len() + 1);
+
+            let lines = ["1 of 5", "no majority"].map(str::to_owned);
+            let (_, Area { centre, half, .. }) = place_caption(&lines, &vec![0], &taken, &props).expect("a place");
+            let with_message = Area::frame(centre, Point::new(half.x, half.y + ring.plan.font()));
+            assert!(Obstacles(vec![with_message]).is_free(&ring.way(0, 0).points), "{width}×{height}");
+        }
+    }
 
     #[test]
     fn both_sides_of_a_split_have_room_for_their_captions() {
