@@ -175,7 +175,7 @@ test("the first attack runs at once, and its address gets the moves", async (t) 
 test("the first moves of newcomers win or teach, and the next visit continues", async (t) => {
   const { page, person } = await meet(visit, t, "#attack=1", { wishes: { first: true } });
   await person.server("S3").click();
-  await panel(page).locator(".commentary", { hasText: "x=2 is committed" }).waitFor();
+  await panel(page).locator(".commentary", { hasText: "x=2, but the client hears “saved”" }).waitFor();
   const { x, y } = await person.place("S1");
   await page.mouse.move(x + 75, y);
   await page.mouse.down();

@@ -39,7 +39,7 @@ for (const [width, height] of [[375, 553], [1280, 720]]) {
     do {
       await press(page, person.button("Hint"));
       await check();
-    } while (await page.getByText("Hint:").count());
+    } while (await page.locator(".task-hint").count());
 
     while (!(await person.button("See all rules").count())) {
       await press(page, page.locator("#next-step"));

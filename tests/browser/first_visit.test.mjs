@@ -171,11 +171,11 @@ test("the welcome outlasts a reload and a visit, until it is dismissed", async (
 test("the welcome leads to the first attack, and the next visit continues there", async (t) => {
   const { page } = await meet(visit, t, "", FIRST);
   await welcome(page).getByRole("link", { name: "Attack a cluster" }).click();
-  await page.getByText("Cut the network so that a saved write gets lost.").waitFor();
+  await page.getByText("Cut the network to lose a saved write.").waitFor();
   await eventually("the place is saved", () => page.evaluate(() => localStorage.getItem("raftarium-course") === ">1"));
 
   await page.goto(visit.url);
-  await page.getByText("Cut the network so that a saved write gets lost.").waitFor();
+  await page.getByText("Cut the network to lose a saved write.").waitFor();
 });
 
 test("a Chinese browser is offered the Chinese tour, before and after the start", async (t) => {

@@ -53,10 +53,16 @@ impl Reserve {
         commands
     }
 
+    /// Whether no move makes the client write.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.groups.is_empty()
+    }
+
     /// Whether the level had writes in reserve, and the moves have released all of them.
     #[must_use]
     pub fn is_used_up(&self, view: &View) -> bool {
-        !self.groups.is_empty() && self.next_group(view).is_none()
+        !self.is_empty() && self.next_group(view).is_none()
     }
 
     /// Returns the first group that the client hasn't begun.

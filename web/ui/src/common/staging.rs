@@ -29,7 +29,7 @@ pub(crate) struct Staging<'a> {
     pub(crate) hides_majority: bool,
     /// Whether a line through the ring does nothing.
     pub(crate) ignores_lines: bool,
-    /// The servers on which a click answers the question, or does a part of the task.
+    /// The servers on which a click answers the question, does a part of the task, or is a move of the attack.
     pub(crate) invited: Vec<NodeId>,
     /// The two groups of a question for marks.
     pub(crate) marked: Vec<Marked>,
@@ -52,7 +52,8 @@ impl<'a> Staging<'a> {
         let (view, course) = (&state.run.view, Self { audience: Audience::Course, ..Self::default() });
         match state.place.learning().map(|learning| &**learning) {
             None => Self::default(),
-            Some(Learning::Loading | Learning::Attack(_)) => course,
+            Some(Learning::Loading) => course,
+            Some(Learning::Attack(attack)) => Self { invited: attack.targets(view), ..course },
             Some(Learning::Task { task, .. }) => Self { invited: invited_by_task(*task, view), ..course },
             Some(Learning::Lesson(lesson)) => match lesson.tour() {
                 Some(tour) => Self::of_tour(tour, view),

@@ -8,12 +8,16 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::story::Meter;
 use yew::prelude::*;
 
+use crate::common::words::with_names;
 use crate::learn::wording::Wording;
 use crate::picture::stage::Headline;
-use crate::picture::steps::StepBar;
+use crate::picture::steps::{StepBar, Weight};
 use crate::picture::words::Words;
 use crate::state::{About, Dispatch, Notice, PlaybackAction, on};
 use crate::widgets::icon::{Picture, icon};
+
+/// The classes of a button in the tray that is no move, such as Hint.
+pub(super) const QUIET: &str = "button quiet";
 
 /// The contents of the player.
 pub(crate) struct Player {
@@ -69,6 +73,36 @@ pub(crate) fn pictures(parts: Html) -> Html {
 /// Returns a line below the lead of a caption.
 pub(crate) fn remark(class: &'static str, content: Html) -> Html {
     html! { <span {class}>{ content }{ " " }</span> }
+}
+
+/// Returns the remark for an open hint. It comes last.
+pub(super) fn hint(text: &str) -> Html {
+    remark("task-hint", with_names(text))
+}
+
+/// The button that shows and hides a hint.
+pub(super) struct HintButton<'a> {
+    pub(super) label: &'a str,
+    pub(super) is_open: bool,
+    /// Without a callback, the button is unavailable.
+    pub(super) onclick: Option<Callback<MouseEvent>>,
+}
+
+impl HintButton<'_> {
+    pub(super) fn html(self, class: &'static str) -> Html {
+        let Self { label, is_open, onclick } = self;
+        let unavailable = onclick.is_none().then_some("true");
+        html! {
+            <button key="hint" type="button" {class} aria-expanded={is_open.to_string()} aria-disabled={unavailable} {onclick}>
+                { label }
+            </button>
+        }
+    }
+}
+
+/// Returns the button of the step bar that begins a new attempt.
+pub(super) fn again_button(label: &str, weight: Weight, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button key="reset" type="button" class={weight.class()} {onclick}>{ label }</button> }
 }
 
 /// Returns the remark for a notice. Screen readers get a success with the events of the run.

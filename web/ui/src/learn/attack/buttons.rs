@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::common::share::copy_attack;
 use crate::facts::path::Station;
+use crate::learn::player::again_button;
 use crate::picture::steps::{StepBar, StepButton, Weight};
 use crate::state::lab::whiteboard::Draft;
-use crate::state::learn::attack::explanation::Kind;
 use crate::state::learn::attack::reasons::order;
 use crate::state::learn::attack::{Attack, AttackAction, By, Phase};
 use crate::state::{Action, BoardAction, Dispatch, Page, PlaceAction, PlaybackAction, State, on};
@@ -18,18 +18,18 @@ pub(super) fn ploy(ploy: AttackAction) -> Action {
 }
 
 /// Returns a button. Its name is its key, so a second click never hits another action under the same element.
-fn button(dispatch: &Dispatch, name: &str, action: Action, weight: Weight) -> Html {
-    html! { <button key={name} type="button" class={weight.class()} onclick={on(dispatch, action)}>{ name }</button> }
+fn button(dispatch: &Dispatch, name: &str, action: Action) -> Html {
+    html! { <button key={name} type="button" class="button" onclick={on(dispatch, action)}>{ name }</button> }
 }
 
 pub(super) fn step_bar(dispatch: &Dispatch, state: &State, attack: &Attack) -> StepBar {
     let is_open = attack.phase == Phase::Open;
     let mut bar = StepBar::new(StepButton::back((!is_open).then(|| on(dispatch, ploy(AttackAction::Back)))));
 
-    bar.extras.push(play_or_pause(dispatch, state, attack));
-    if is_open {
-        bar.extras.push(button(dispatch, "Skip ahead", ploy(AttackAction::Skip), Weight::Plain));
-    }
+    let label = if attack.by == By::You { "Start again" } else { "Try it" };
+    let weight = if attack.dead_end().is_some() { Weight::Primary } else { Weight::Plain };
+    let again = again_button(label, weight, on(dispatch, ploy(AttackAction::Restart)));
+    bar.extras = vec![play_or_pause(dispatch, state, attack), again];
 
     // The main button always works, but it stays plain while the learner has something to do or to watch.
     let next = StepButton::next(Some(on(dispatch, ploy(AttackAction::Next)))).labelled(&next_label(state, attack));
@@ -72,21 +72,17 @@ fn next_station(state: &State, attack: &Attack) -> String {
     Station::Attack(attack.level.number).following(&state.visitor.progress).label()
 }
 
-/// Returns the ways off the path: a new attempt, and whatever else fits the phase.
+/// Returns the ways off the path that fit the phase.
 pub(super) fn exits(dispatch: &Dispatch, attack: &Attack) -> Html {
-    let restart = if attack.by == By::You { "Start again" } else { "Try it" };
-    let mut buttons = vec![button(dispatch, restart, ploy(AttackAction::Restart), Weight::Plain)];
-
+    let mut buttons = Vec::new();
     if attack.has_lied() && attack.name.is_some() {
         buttons.push(share(dispatch));
     }
-    if attack.shown_step().is_some_and(|step| step.kind == Kind::Check)
-        && let Some(text) = attack.decision.as_ref().and_then(|decision| decision.whiteboard())
-    {
-        buttons.push(button(dispatch, "Try other logs", BoardAction::Open(Draft::of(&text)).into(), Weight::Plain));
+    if let Some(text) = attack.compared_logs() {
+        buttons.push(button(dispatch, "Try other logs", BoardAction::Open(Draft::of(&text)).into()));
     }
     if attack.phase == Phase::WithRule {
-        buttons.push(button(dispatch, "See all rules", show_rules(), Weight::Plain));
+        buttons.push(button(dispatch, "See all rules", show_rules()));
     }
     html! { <div class="exits">{ keyed(buttons) }</div> }
 }

@@ -1,13 +1,13 @@
 //! The caption of each phase of an attack: the goal, the moves, the damage, the decision, and the rule.
 
 use raftarium_sim::View;
-use raftarium_sim::levels;
+use raftarium_sim::levels::{self, Reserve};
 use yew::prelude::*;
 
 use super::is_first_screen;
 use crate::common::words::{coloured, with_names};
 use crate::facts::promise::{Promise, fate};
-use crate::learn::player::{Caption, notice, remark};
+use crate::learn::player::{Caption, hint, notice, remark};
 use crate::state::State;
 use crate::state::learn::attack::damage::{Damage, Followed};
 use crate::state::learn::attack::reasons::order;
@@ -18,6 +18,9 @@ use crate::widgets::count;
 /// All that a visitor needs for the first attack, if the tour hasn't told it.
 const INTRODUCTION: &str = "Raft keeps the same data on several servers. One of them, the leader, copies each write to \
                             the others, and tells the client when it is saved.";
+
+/// The parts of the logs that the tour doesn't show.
+const NEW_IN_LOGS: &str = "New in the logs: the [[index]] above each column, and the [[term]] on each entry.";
 
 pub(super) fn caption(state: &State, attack: &Attack) -> Caption {
     let view = &state.run.view;
@@ -50,37 +53,44 @@ fn text(sentences: &str, view: &View) -> Html {
     remark("told", coloured(sentences, view))
 }
 
-/// Returns the goal. Below it stands the missing rule or a hint, and then the answer to the last move.
+/// Returns the goal. Below it stand the missing rule and the answer to the last move. A hint or a dead end needs the room
+/// of the rule.
 fn goal(state: &State, attack: &Attack) -> Caption {
     let (level, view) = (&attack.level, &state.run.view);
+    let open_hint = attack.hint.and_then(|hint| level.hints.get(hint));
     let mut remarks = Vec::new();
 
-    if is_first_screen(attack) && !state.visitor.progress.has(TOUR) {
-        remarks.push(text(INTRODUCTION, view));
+    if is_first_screen(attack) && open_hint.is_none() {
+        remarks.push(text(if state.visitor.progress.has(TOUR) { NEW_IN_LOGS } else { INTRODUCTION }, view));
     }
-    if let Some(hint) = attack.hint.and_then(|hint| level.hints.get(hint)) {
-        remarks.push(remark("task-help", html! { <><strong>{ "Hint: " }</strong>{ with_names(hint) }</> }));
-    } else if let Some(off) = &level.off {
+    if let (Some(off), None, None) = (&level.off, open_hint, attack.dead_end()) {
         remarks
             .push(remark("rule-off", html! { <><span class="wrong">{ "This rule is off: " }</span>{ &off.says }</> }));
     }
 
-    if let Some(reason) = attack.dead_end(view) {
-        remarks.push(remark("dead-end", html! { <strong>{ reason }</strong> }));
+    if let Some(reason) = attack.dead_end() {
+        let verdict = html! { <span class="wrong">{ "This attempt has failed, so start again. " }</span> };
+        remarks.push(remark("dead-end", html! { <>{ verdict }{ reason }</> }));
     } else if attack.tells_story() {
         remarks.push(remark("commentary", coloured(&state.run.headline.line.text, view)));
     } else if let Some(usage) = usage(attack) {
-        remarks.push(remark("usage", usage.into()));
+        let write = if Reserve::of(level).is_empty() { "" } else { " The client then writes." };
+        remarks.push(remark("usage", html! { <>{ usage }{ write }</> }));
     }
+
+    remarks.extend(open_hint.map(|text| hint(text)));
     Caption { lead: lead(None, &level.task, view), remarks }
 }
 
-/// Says what a click does. `None` if the hand shows it, or if the level has no move on a server.
+/// Says what a click does. `None` if the level has no move on a server.
 fn usage(attack: &Attack) -> Option<&'static str> {
-    if is_first_screen(attack) {
-        None
-    } else if attack.cuts_by_click() {
-        Some("Click a server to cut it off, or draw a line through the network.")
+    if attack.cuts_by_click() {
+        // On the first screen, the hand shows the line.
+        Some(if is_first_screen(attack) {
+            "Click a server to cut it off."
+        } else {
+            "Click a server to cut it off, or draw a line."
+        })
     } else if attack.level.tools.crash == Some(0) {
         None
     } else if attack.level.tools.cut == Some(0) {

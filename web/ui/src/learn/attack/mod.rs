@@ -32,12 +32,14 @@ use crate::widgets::drop::drop_down;
 
 /// Returns the bar above an attack.
 pub(crate) fn attack_bar(dispatch: &Dispatch, attack: &Attack) -> Html {
-    let number = (attack.level.number > 0).then(|| format!("Attack {} of {LESSONS} · ", attack.level.number));
+    let number = (attack.level.number > 0).then(|| {
+        html! { <>{ format!("Attack {}", attack.level.number) }<span class="wide-only">{ format!(" of {LESSONS}") }</span>{ " · " }</> }
+    });
     html! {
         <header class="bar lesson teaching">
             { places(dispatch, Tab::Learn) }
             <p class="place">
-                <span><span class="wide-only">{ number }</span><strong>{ &attack.level.title }</strong></span>
+                <span>{ number }<strong>{ &attack.level.title }</strong></span>
             </p>
             <div class="wide-only">{ drop_down("share", "Share", html! { "Share" }, share(dispatch)) }</div>
         </header>
@@ -117,6 +119,7 @@ fn use_picture(state: &State, attack: &Attack) -> Html {
                     is_playing={state.playback.playing}
                     {mistaken}
                     has_hand={is_first_screen(attack)}
+                    learning={state.place.learning().cloned()}
                 />
             }
             { Html::clone(&logs) }

@@ -1,4 +1,4 @@
-//! The tray of an open attack: the moves that are left, the hint, and a new attempt.
+//! The tray of an open attack: the moves that are left, a skip, and the hint.
 
 use std::rc::Rc;
 
@@ -9,8 +9,8 @@ use yew::prelude::*;
 use super::buttons::{ploy, show_rules};
 use super::picker::{Picker, Tool};
 use crate::browser::focus::recover;
+use crate::learn::player::{HintButton, QUIET};
 use crate::picture::stage::CAPTION;
-use crate::picture::steps::Weight;
 use crate::state::learn::attack::{Attack, AttackAction, Prey};
 use crate::state::{Action, Dispatch, on, use_dispatch};
 use crate::widgets::keyed;
@@ -77,22 +77,20 @@ fn other_buttons(dispatch: &Dispatch, attack: &Attack, view: &View) -> Vec<Html>
             <button key="heal" type="button" class="button" aria-disabled={unavailable} {onclick}>{ "Heal" }</button>
         });
     }
-    if !attack.level.hints.is_empty() {
-        buttons.push(help(dispatch, "Hint", ploy(AttackAction::Hint), Weight::Plain));
-    }
 
-    let weight = if attack.dead_end(view).is_some() { Weight::Primary } else { Weight::Plain };
-    buttons.push(help(dispatch, "Start again", ploy(AttackAction::Restart), weight));
+    buttons.push(quiet_button(dispatch, "Skip ahead", ploy(AttackAction::Skip)));
     if attack.level.off.is_none() {
-        buttons.push(help(dispatch, "See all rules", show_rules(), Weight::Plain));
+        buttons.push(quiet_button(dispatch, "See all rules", show_rules()));
+    }
+    if !attack.level.hints.is_empty() {
+        let onclick = Some(on(dispatch, ploy(AttackAction::Hint)));
+        buttons.push(HintButton { label: "Hint", is_open: attack.hint.is_some(), onclick }.html(QUIET));
     }
     buttons
 }
 
-/// Returns a button that is no move, and therefore looks like a link.
-fn help(dispatch: &Dispatch, name: &str, action: Action, weight: Weight) -> Html {
-    let (class, onclick) = (classes!(weight.class(), "no-move"), on(dispatch, action));
-    html! { <button key={name} type="button" {class} {onclick}>{ name }</button> }
+fn quiet_button(dispatch: &Dispatch, name: &str, action: Action) -> Html {
+    html! { <button key={name} type="button" class={QUIET} onclick={on(dispatch, action)}>{ name }</button> }
 }
 
 fn label(name: &str, left: Option<u32>) -> String {

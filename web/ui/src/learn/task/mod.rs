@@ -10,12 +10,12 @@ mod receipts;
 
 use yew::prelude::*;
 
-use crate::common::words::{coloured, with_names};
+use crate::common::words::coloured;
 use crate::facts::path::Station;
 use crate::facts::tasks::{Click, Task};
-use crate::learn::player::{self, Caption, Player, remark};
+use crate::learn::player::{self, Caption, HintButton, Player, QUIET, remark};
 use crate::learn::wording::Wording;
-use crate::picture::steps::{StepBar, StepButton};
+use crate::picture::steps::{StepBar, StepButton, Weight};
 use crate::state::learn::lesson::Turn;
 use crate::state::{About, Dispatch, PlaceAction, State, on};
 
@@ -37,12 +37,8 @@ pub(super) fn use_hint(task: Option<Task>) -> Hint {
 impl Hint {
     /// Returns the button. It keeps its place when the task is done, so that its neighbours don't move.
     fn button(&self, class: &'static str, label: &str, task: Task) -> Html {
-        let (is_open, unavailable) = (self.is_open && !task.is_done(), task.is_done().then_some("true"));
-        html! {
-            <button type="button" {class} aria-expanded={is_open.to_string()} aria-disabled={unavailable} onclick={&self.ontoggle}>
-                { label }
-            </button>
-        }
+        let onclick = (!task.is_done()).then(|| self.ontoggle.clone());
+        HintButton { label, is_open: self.is_open && !task.is_done(), onclick }.html(class)
     }
 }
 
@@ -65,7 +61,7 @@ pub(super) fn player(dispatch: &Dispatch, calm: &State, task: Task, hint: &Hint,
         None => Texts { lead: goal(task), hint: task.hint().map(str::to_owned) },
     };
 
-    let hint_button = hint.button("button quiet", wording.page("hint", "Hint"), task);
+    let hint_button = hint.button(QUIET, wording.page("hint", "Hint"), task);
     let receipts = wording.tour().and_then(|tour| receipts::receipts(tour.language(), task, view));
     Player {
         name: wording.page("explanation", "Task").to_owned(),
@@ -109,7 +105,7 @@ fn remarks(state: &State, task: Task, hint: Option<&str>) -> Vec<Html> {
         Some(notice) if notice.about == About::Command => Some(remark("wrong", wording.page("impossible", "").into())),
         _ => commentary::sentence(state, wording).map(|sentence| remark("commentary", sentence)).or(usage),
     };
-    first.into_iter().chain(hint.map(|hint| remark("task-hint", with_names(hint)))).collect()
+    first.into_iter().chain(hint.map(player::hint)).collect()
 }
 
 fn usage(click: Click, wording: Wording<'_>) -> &str {
@@ -136,9 +132,7 @@ fn step_bar(dispatch: &Dispatch, state: &State, task: Task) -> StepBar {
         None => next,
     };
 
-    let again = html! {
-        <button key="reset" type="button" class="button" onclick={turn(Turn::Again)}>{ wording.page("reset", "Start again") }</button>
-    };
+    let again = player::again_button(wording.page("reset", "Start again"), Weight::Plain, turn(Turn::Again));
     StepBar {
         extras: vec![player::play_button(dispatch, state.playback.playing, wording), again],
         next: Some(next),

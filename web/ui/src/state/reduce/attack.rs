@@ -151,13 +151,17 @@ impl State {
         self.place.edit_attack(|attack| if is_lost { attack.miss(prey) } else { attack.waits_for = Some(prey) });
     }
 
-    /// Stops the attack as soon as the cluster has broken its promise, or the phase has reached its end.
+    /// Stops the attack as soon as the cluster has broken its promise, or the phase has reached its end. Notes a dead end.
     pub(crate) fn judge_attack(&mut self) {
         let Some(attack) = self.place.attack().cloned() else { return };
         if attack.damage.is_none()
             && let Some(found) = attack.broken_promise(&self.run.view)
         {
             return self.win(&attack, found);
+        }
+
+        if let Some(reason) = attack.new_dead_end(&self.run.view) {
+            self.place.edit_attack(|attack| attack.fail(reason));
         }
 
         if attack.ends().is_some_and(|end| self.playback.now >= end) {

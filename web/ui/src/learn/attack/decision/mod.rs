@@ -14,7 +14,7 @@ use crate::widgets::term;
 
 /// Returns the picture of a step. It takes the place of the ring.
 pub(super) fn picture(step: &Step) -> Html {
-    let has_rule = matches!(step.kind, Kind::With | Kind::Protection);
+    let has_rule = step.kind == Kind::With;
     html! {
         <section class="panel cluster decision" id="cluster" tabindex="-1" aria-label="The decision">
             <div class={classes!("decision-card", has_rule.then_some("with-rule"))}>

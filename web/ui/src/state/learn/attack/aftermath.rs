@@ -21,8 +21,7 @@ impl Attack {
         let Some(damage) = &self.damage else { return self.level.attacked(&self.moves).ok() };
         Some(match (self.phase, &self.decision) {
             (Phase::Loss, _) => damage.loss.as_ref()?.run.clone(),
-            (Phase::Decision, _) => self.shown_step()?.run.clone(),
-            (Phase::WithRule, Some(decision)) => decision.with_rule.clone(),
+            (Phase::Decision | Phase::WithRule, Some(decision)) => decision.with_rule.clone(),
             (Phase::WithRule, None) => damage.run.without_mistakes(),
             _ => damage.run.clone(),
         })

@@ -367,13 +367,13 @@ impl Damage {
 }
 
 /// Returns a write that leaves the key of `write` alone.
-pub(super) fn unrelated_write(write: &str) -> Op {
+fn unrelated_write(write: &str) -> Op {
     let key = if write.starts_with('y') { "z" } else { "y" };
     Op::Put { key: key.to_owned(), value: "1".to_owned() }
 }
 
 /// Returns `run` with more commands, just after the moment `at`.
-pub(super) fn followed_by(run: &Run, at: Instant, commands: impl Iterator<Item = Command>) -> Run {
+fn followed_by(run: &Run, at: Instant, commands: impl Iterator<Item = Command>) -> Run {
     let (mut run, at) = (run.clone(), at + Duration::from_micros(1));
     run.commands.extend(commands.map(|command| Timed { at, command }));
     run

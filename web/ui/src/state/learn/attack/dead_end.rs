@@ -15,9 +15,14 @@ use crate::state::learn::attack::{Attack, Phase, Prey};
 const PATIENCE: Duration = Duration::from_millis(600);
 
 impl Attack {
-    /// Returns the reason why an open attack can no longer succeed. `None` while there is hope.
-    pub(crate) fn dead_end(&self, view: &View) -> Option<&'static str> {
-        if self.phase != Phase::Open {
+    /// Returns the reason why an open attack has failed. `None` while there is hope.
+    pub(crate) fn dead_end(&self) -> Option<&'static str> {
+        self.failure.filter(|_| self.phase == Phase::Open)
+    }
+
+    /// Returns the reason why an open attack can no longer succeed, at the moment at which it fails.
+    pub(in crate::state) fn new_dead_end(&self, view: &View) -> Option<&'static str> {
+        if self.phase != Phase::Open || self.failure.is_some() {
             return None;
         }
         if let Some(prey) = self.missed {
@@ -27,7 +32,7 @@ impl Attack {
             return Some("The client has all its answers, so it is too late to lose one.");
         }
         if self.needs_different_logs() && fork(view).is_none() {
-            return Some("The leader has replaced the entry that differed, so all logs agree.");
+            return Some("The leader has replaced the entry that differed, and the attack needed that entry.");
         }
 
         // The last move may still lead to an election.
@@ -39,6 +44,11 @@ impl Attack {
         }
         let can_repair = !view.cuts.is_empty() || view.servers.iter().any(|server| server.role.is_none());
         (self.tools().are_used_up() && !can_repair).then_some("You have no moves left, and the promise still holds.")
+    }
+
+    /// Records a dead end. It stays until the next attempt, whatever the cluster does meanwhile.
+    pub(in crate::state) const fn fail(&mut self, reason: &'static str) {
+        self.failure = Some(reason);
     }
 
     fn is_too_late_to_lose(&self, view: &View) -> bool {

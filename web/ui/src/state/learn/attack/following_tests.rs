@@ -118,13 +118,8 @@ fn a_check_marks_the_entries_that_it_compares() {
 }
 
 #[test]
-fn an_entry_of_the_own_term_stops_the_rival_whose_newer_entry_would_win() {
-    assert_eq!(step_of_solution(6, Kind::Danger).writes("S5"), ["x=3"]);
-
-    let safe = step_of_solution(6, Kind::Protection);
-    assert!(safe.cell("S5", 1).is_some_and(|cell| cell.words.starts_with("x=3, term 2")));
-    for voter in ["S1", "S2", "S3"] {
-        assert_eq!(safe.writes(voter), ["x=2", "y=1"]);
-        assert!(safe.cell(voter, 2).is_some_and(|cell| cell.words.starts_with("y=1, term 3")));
-    }
+fn the_danger_of_an_earlier_term_shows_the_rival_that_would_win() {
+    let danger = step_of_solution(6, Kind::Danger);
+    assert!(danger.cell("S5", 1).is_some_and(|cell| cell.words.starts_with("x=3, term 2")));
+    assert!(danger.cell("S1", 1).is_some_and(|cell| cell.words.starts_with("x=2, term 1")));
 }

@@ -184,7 +184,7 @@ fn is_compared(attack: &Attack, owner: &ServerView, entry: EntryId) -> bool {
 
     let is_deciding = owner.id == decision.server;
     match (step.kind, &decision.compared) {
-        (Kind::With | Kind::Protection, _) => damage.follows(entry),
+        (Kind::With, _) => damage.follows(entry),
         (Kind::Danger, _) => damage.rival() == Some(owner.id) && owner.log.last().is_some_and(|last| last.id == entry),
         (
             Kind::Check,

@@ -25,10 +25,10 @@ use std::time::Duration;
 
 use raftarium_sim::View;
 use raftarium_sim::core::{Instant, Mistake};
-use raftarium_sim::levels::{Decision, Level, LevelError, Move, Moves, TimedMove, Tools};
+use raftarium_sim::levels::{Compared, Decision, Level, LevelError, Move, Moves, TimedMove, Tools};
 
 use self::damage::Damage;
-use self::explanation::Step;
+use self::explanation::{Kind, Step};
 pub(crate) use self::strike::Prey;
 use crate::facts::promise::Promise;
 use crate::state::{Shelf, Wanted};
@@ -61,6 +61,8 @@ pub(crate) struct Attack {
     pub(crate) waits_for: Option<Prey>,
     /// A lost message that does no harm. A link can't have such a move, so the attack ends with it.
     missed: Option<Prey>,
+    /// The reason why the attempt has reached a dead end.
+    failure: Option<&'static str>,
     /// Whether the steps of the level have cut the network.
     pub(crate) has_cuts_at_first: bool,
     /// `None` until the cluster has broken a promise.
@@ -177,6 +179,7 @@ impl Attack {
             is_over: false,
             waits_for: None,
             missed: None,
+            failure: None,
             has_cuts_at_first: false,
             damage: None,
             decision: None,
@@ -295,6 +298,14 @@ impl Attack {
         if self.phase == Phase::Decision { self.steps.get(self.step) } else { None }
     }
 
+    /// Returns the logs as a text for the whiteboard, while the displayed step checks a rule about logs.
+    pub(crate) fn compared_logs(&self) -> Option<String> {
+        let decision = self.decision.as_ref()?;
+        let is_about_logs =
+            matches!(decision.compared, Compared::Previous { .. } | Compared::Logs { .. } | Compared::EntryTerm { .. });
+        if is_about_logs && self.shown_step()?.kind == Kind::Check { decision.whiteboard() } else { None }
+    }
+
     pub(crate) fn has_next_step(&self) -> bool {
         self.step + 1 < self.steps.len()
     }
@@ -333,7 +344,7 @@ impl Attack {
             Phase::Open => None,
             Phase::Before(_) | Phase::Damage => Some(damage.at),
             Phase::Loss => Some(damage.loss.as_ref()?.until),
-            Phase::Decision => Some(self.shown_step()?.at),
+            Phase::Decision => Some(self.decision.as_ref()?.at),
             Phase::WithRule => Some(self.decision.as_ref().map_or(damage.settles(), |decision| decision.until)),
         }
     }

@@ -117,7 +117,7 @@ impl Facts<'_> {
         verdict(
             sentence,
             &[
-                ("The leader has replaced the entry that differed, so all logs agree.", &|_| {
+                ("The leader has replaced the entry that differed, and the attack needed that entry.", &|_| {
                     let logs = || self.view.servers.iter().map(|server| &server.log);
                     logs().all(|one| logs().all(|other| one.iter().zip(other).all(|(a, b)| a.id == b.id)))
                 }),
@@ -261,12 +261,12 @@ fn tick(state: &Rc<State>) -> Rc<State> {
     Rc::new(state)
 }
 
-/// Makes the moves, each after its number of ticks, and waits for the damage. Returns all dead ends, too.
-fn strike(mut state: Rc<State>, moves: Vec<(u64, Move)>) -> (Rc<State>, Vec<&'static str>) {
+/// Makes the moves, each after its number of ticks, and waits for the damage. Returns the dead end, too, which it checks when it appears.
+fn strike(mut state: Rc<State>, moves: Vec<(u64, Move)>) -> (Rc<State>, Option<&'static str>) {
     let ticks = |count| (0..count).map(|_| None);
     let strikes = moves.into_iter().flat_map(|(wait, what)| ticks(wait).chain([Some(what)]));
 
-    let mut dead_ends = Vec::new();
+    let mut dead_end = None;
     for what in strikes.chain(ticks(40)) {
         state = match what {
             Some(what) => after(state, [ploy(AttackAction::Strike(what))]),
@@ -275,12 +275,12 @@ fn strike(mut state: Rc<State>, moves: Vec<(u64, Move)>) -> (Rc<State>, Vec<&'st
         if attack(&state).phase != Phase::Open {
             break;
         }
-        if let Some(reason) = attack(&state).dead_end(&state.run.view) {
+        if let Some(reason) = attack(&state).dead_end().filter(|_| dead_end.is_none()) {
             assert_true(reason, Facts { state: &state, view: &state.run.view }.of_dead_end(reason), &state);
-            dead_ends.push(reason);
+            dead_end = Some(reason);
         }
     }
-    (state, dead_ends)
+    (state, dead_end)
 }
 
 /// Checks the screen at the end of each phase after the damage.
@@ -306,8 +306,9 @@ fn attack_all(seeds: std::ops::Range<u64>) {
     for (name, level) in levels() {
         let mut wins = 0;
         for seed in seeds.clone() {
-            let (state, _) = strike(open(&name, &level, Moves::default()), random_moves(&level, seed));
+            let (state, dead_end) = strike(open(&name, &level, Moves::default()), random_moves(&level, seed));
             if attack(&state).phase == Phase::Damage {
+                assert_eq!(dead_end, None, "{}", place(&state));
                 check_phases(state);
                 wins += 1;
             }
@@ -336,8 +337,8 @@ fn a_solution_is_never_called_a_dead_end() {
         let moves: Vec<_> =
             level.solution.0.iter().zip(before).map(|(it, last)| (frames(it) - last, it.what.clone())).collect();
 
-        let (state, all) = strike(open(&name, &level, Moves::default()), moves);
-        assert_eq!(all.first(), None, "{name}");
+        let (state, dead_end) = strike(open(&name, &level, Moves::default()), moves);
+        assert_eq!(dead_end, None, "{name}");
         assert_eq!(attack(&state).phase, Phase::Damage, "{name}");
         check_phases(state);
     }
@@ -352,7 +353,7 @@ fn a_failed_attempt_gets_a_reason() {
     ];
     for (number, moves, reason) in cases {
         let (name, level) = levels().swap_remove(number - 1);
-        let (_, dead_ends) = strike(open(&name, &level, Moves::default()), moves);
-        assert!(dead_ends.last().is_some_and(|last| last.starts_with(reason)), "{name}: {dead_ends:?}");
+        let (_, dead_end) = strike(open(&name, &level, Moves::default()), moves);
+        assert!(dead_end.is_some_and(|told| told.starts_with(reason)), "{name}: {dead_end:?}");
     }
 }

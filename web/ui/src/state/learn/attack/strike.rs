@@ -50,6 +50,15 @@ impl Attack {
         }
     }
 
+    /// Returns the servers on which a click is a move that the tools still allow.
+    pub(crate) fn targets(&self, view: &View) -> Vec<NodeId> {
+        if self.phase != Phase::Open || self.dead_end().is_some() {
+            return Vec::new();
+        }
+        let servers = view.servers.iter().map(|server| server.id);
+        servers.filter(|id| self.tools().allow(&self.move_on(*id, view))).collect()
+    }
+
     /// Whether a click on a running server cuts it off, because the level allows no crash.
     pub(crate) fn cuts_by_click(&self) -> bool {
         self.level.tools.crash == Some(0) && self.level.tools.cut != Some(0)

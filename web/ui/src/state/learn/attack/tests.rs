@@ -5,6 +5,7 @@ use raftarium_sim::levels;
 
 use super::screen::Screen;
 use super::*;
+use crate::common::staging::Staging;
 use crate::facts::progress::LESSONS;
 use crate::fixture::{after, attack_as_html, files, start};
 use crate::state::address::{Asked, parse};
@@ -177,7 +178,7 @@ fn only_a_lost_answer_counts_twice() {
 
             let (shown, is_answer) = (attack(&state), prey == Prey::Answer);
             assert_eq!(shown.phase == Phase::Damage, is_answer, "{prey:?} after {skips}");
-            assert_eq!(shown.dead_end(&state.run.view).is_some(), !is_answer);
+            assert_eq!(shown.dead_end().is_some(), !is_answer);
             assert!(shown.tools().are_used_up());
         }
     }
@@ -190,7 +191,7 @@ fn the_clock_waits_for_the_choice_of_a_message_and_a_late_choice_gets_a_reason()
     assert!(after(Rc::clone(&state), [ploy(AttackAction::Lose(Prey::Answer))]).playback.playing);
 
     let late = after(state, times(4, AttackAction::Skip));
-    assert!(attack(&late).dead_end(&late.run.view).is_some());
+    assert!(attack(&late).dead_end().is_some());
 }
 
 #[test]
@@ -219,6 +220,7 @@ fn only_a_visitor_without_the_tour_is_told_what_raft_is() {
 
     Rc::make_mut(&mut state.visitor.progress).toured(TOUR, 0, true);
     assert!(!explains(&state));
+    assert!(attack_as_html(&Rc::new(state)).contains("New in the logs"));
 }
 
 #[test]
@@ -242,6 +244,62 @@ fn a_leader_that_needs_no_copies_is_not_said_to_wait_for_them() {
         has_told_write |= page.contains("without waiting for copies");
     }
     assert!(has_told_write);
+}
+
+#[test]
+fn a_write_that_only_the_leader_has_is_never_called_committed() {
+    let mut state = after(numbered(1, ""), [cut(&[1])]);
+    let mut has_told_answer = false;
+    for _ in 0..100 {
+        state = after(state, [PlaybackAction::Frame(100_000).into()]);
+        let sentence = &state.run.headline.line.text;
+        assert!(!sentence.contains("x=2 is committed"), "{sentence}");
+        has_told_answer |= sentence.contains("x=2, but the client hears “saved”");
+    }
+    assert!(has_told_answer);
+}
+
+#[test]
+fn a_dead_end_stays_until_the_next_attempt() {
+    for (number, mistake) in [(3, Move::Heal), (6, Move::Restart(NodeId(5)))] {
+        let mut state = after(numbered(number, ""), [ploy(AttackAction::Strike(mistake))]);
+        state = after(state, times(3, AttackAction::Skip));
+        let reason = attack(&state).dead_end().expect("a dead end");
+
+        for _ in 0..20 {
+            state = after(state, [ploy(AttackAction::Skip)]);
+            assert_eq!(attack(&state).dead_end(), Some(reason), "attack {number}");
+        }
+        let page = attack_as_html(&state);
+        assert!(page.contains("This attempt has failed") && page.contains("primary\">Start again"), "attack {number}");
+        assert_eq!(attack(&after(state, [ploy(AttackAction::Restart)])).dead_end(), None);
+    }
+}
+
+#[test]
+fn the_servers_that_take_a_click_are_marked_and_the_caption_says_what_it_does() {
+    for number in 1..=LESSONS as usize {
+        let state = numbered(number, "");
+        // Attack 8 only loses messages.
+        let takes_clicks = number != 8;
+        assert_eq!(Staging::of(&state).invited.len(), if takes_clicks { 5 } else { 0 }, "attack {number}");
+
+        let page = attack_as_html(&state);
+        assert_eq!(page.contains("Click a server to"), takes_clicks, "attack {number}");
+        assert_eq!(page.contains("The client then writes"), [1, 2, 4, 5, 9].contains(&number), "attack {number}");
+    }
+
+    // After the only crash, a click can only restart a server. A solution takes no clicks.
+    let crashed =
+        after(numbered(2, ""), [ploy(AttackAction::Strike(Move::Crash(NodeId(3)))), ploy(AttackAction::Skip)]);
+    assert_eq!(Staging::of(&crashed).invited, [NodeId(3)]);
+    assert!(Staging::of(&after(crashed, [ploy(AttackAction::Next)])).invited.is_empty());
+}
+
+#[test]
+fn only_a_rule_about_logs_leads_to_the_whiteboard() {
+    let offers = |number: &usize| stops(numbered(*number, "")).iter().any(|it| attack(it).compared_logs().is_some());
+    assert_eq!(Vec::from_iter((1..=9).filter(offers)), [3, 4, 6]);
 }
 
 #[test]

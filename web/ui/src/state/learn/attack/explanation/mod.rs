@@ -1,22 +1,17 @@
 //! Explains the decision of an attack in a few steps, each with one idea.
 //!
-//! Every step has a text, one [`Card`] with a message or a comparison, and a moment of a real run, whose logs stand
-//! beside the card. `script` has the steps for each rule, and `card` the parts of a card.
+//! Every step has a text, and one [`Card`] with a message or a comparison. The logs beside the card show the moment of
+//! the decision. `script` has the steps for each rule, and `card` the parts of a card.
 
 pub(crate) mod card;
 mod script;
 
-use std::time::Duration;
-
 use raftarium_sim::core::{EntryId, Instant, NodeId};
 use raftarium_sim::levels::{Decision, entry_at};
-use raftarium_sim::{ClientId, Command, Op, Run, Timeline, View};
+use raftarium_sim::{Run, Timeline, View};
 
 use self::card::Card;
-use crate::state::learn::attack::damage::{Damage, followed_by, server};
-
-/// The time for a write to reach the leader and its followers, and for their replies to return.
-const ROUND_TRIP: Duration = Duration::from_millis(60);
+use crate::state::learn::attack::damage::{Damage, server};
 
 /// One screen of a decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,9 +20,12 @@ pub(crate) struct Step {
     pub(crate) title: String,
     pub(crate) body: String,
     pub(crate) card: Card,
-    /// The step shows this run at the moment `at`.
-    pub(crate) run: Run,
-    pub(crate) at: Instant,
+}
+
+impl Step {
+    fn new(kind: Kind, title: String, body: &str, card: Card) -> Self {
+        Self { kind, title, body: body.to_owned(), card }
+    }
 }
 
 /// The kinds of steps, in their order.
@@ -37,8 +35,6 @@ pub(crate) enum Kind {
     /// Only for a check whose failure looks harmless.
     Danger,
     With,
-    /// Only if the server's reaction doesn't yet show how the write is protected.
-    Protection,
 }
 
 impl Kind {
@@ -47,7 +43,6 @@ impl Kind {
             Self::Check => "What the rule checks",
             Self::Danger => "Why that is dangerous",
             Self::With => "With the rule",
-            Self::Protection => "Why the rule helps",
         }
     }
 }
@@ -70,26 +65,10 @@ struct Explainer<'a> {
 }
 
 impl Explainer<'_> {
-    /// Returns a step at the moment of the decision.
-    fn step(&self, kind: Kind, title: String, body: &str, card: Card) -> Step {
-        Step { kind, title, body: body.to_owned(), card, run: self.decision.with_rule.clone(), at: self.decision.at }
-    }
-
     /// Returns the write in an entry, such as `x=3`, or else its index.
     fn write(&self, id: EntryId) -> String {
         let op = self.decision.entry(id).and_then(|entry| entry.op.as_ref());
         op.map_or_else(|| format!("entry {}", id.index), ToString::to_string)
-    }
-
-    /// Returns the run with the rule, in which the deciding server gets one more write.
-    fn with_write(&self, op: Op) -> Run {
-        let Decision { with_rule, at, .. } = self.decision;
-        let client = ClientId(with_rule.setup.clients);
-        let commands = [Command::GiveUp { client }, Command::Request { client, server: Some(self.id), op }];
-
-        let mut run = with_rule.clone();
-        run.commands.retain(|timed| timed.at <= *at);
-        followed_by(&run, *at, commands.into_iter())
     }
 }
 

@@ -4,12 +4,11 @@
 
 use raftarium_sim::core::sessions::Sequence;
 use raftarium_sim::core::{EntryId, LogIndex, NodeId, Term};
-use raftarium_sim::levels::{Compared, Count, entry_at};
+use raftarium_sim::levels::{Compared, Count};
 
-use super::Kind::{Check, Danger, Protection, With};
+use super::Kind::{Check, Danger, With};
 use super::card::{Actor, Arrow, Card, Value, compare, exchange};
-use super::{Explainer, ROUND_TRIP, Step, last_entry, stores, view_at};
-use crate::state::learn::attack::damage::{server, unrelated_write};
+use super::{Explainer, Step, last_entry, stores};
 use crate::widgets::list;
 
 impl Explainer<'_> {
@@ -31,13 +30,13 @@ impl Explainer<'_> {
         let (id, write) = (self.id, self.write(entry));
         let known = if copies.counted == [id] { "its own copy".to_owned() } else { list(&copies.counted) };
         vec![
-            self.step(
+            Step::new(
                 Check,
                 format!("The leader {id} has stored {write}. May it say “saved”?"),
                 &format!("The rule asks for copies on a [[majority]] of the servers, and {id} knows of only {known}."),
                 too_few(&format!("copies of {write}"), copies),
             ),
-            self.step(
+            Step::new(
                 With,
                 format!("{id} waits for more copies of {write}."),
                 "The write may still get lost, but nobody has promised that it is saved.",
@@ -48,7 +47,7 @@ impl Explainer<'_> {
 
     fn votes(&self, votes: &Count) -> Vec<Step> {
         let title = format!("{} has the votes of {}. Are they enough?", self.id, list(&votes.counted));
-        vec![self.step(Check, title, &self.reason(), too_few("votes", votes)), self.stays_candidate()]
+        vec![Step::new(Check, title, &self.reason(), too_few("votes", votes)), self.stays_candidate()]
     }
 
     fn members(&self, old: &Count, new: &Count) -> Vec<Step> {
@@ -58,12 +57,12 @@ impl Explainer<'_> {
             list(&new.voters),
             self.reason()
         );
-        vec![self.step(Check, title, &body, too_few("votes of members", new)), self.stays_candidate()]
+        vec![Step::new(Check, title, &body, too_few("votes of members", new)), self.stays_candidate()]
     }
 
     fn stays_candidate(&self) -> Step {
         let candidate = self.actor(self.id);
-        self.step(
+        Step::new(
             With,
             format!("{} stays a candidate.", self.id),
             "It has to wait for the votes of a [[majority]]. Until then, it can’t overwrite anything.",
@@ -75,13 +74,13 @@ impl Explainer<'_> {
         let (id, index) = (self.id, ours.index);
         let value = |owner, entry: EntryId| Value::term(&format!("{owner} has {}", self.write(entry)), entry.term);
         vec![
-            self.step(
+            Step::new(
                 Check,
                 format!("The leader {leader} assumes that {id} has {}. Does it?", self.write(theirs)),
                 &format!("The leader’s message names that [[entry]] by its index and its [[term]]. {}", self.reason()),
                 compare(value(id, ours), "≠", value(leader, theirs)),
             ),
-            self.step(
+            Step::new(
                 With,
                 format!("{id} rejects the message."),
                 &format!("Now {leader} knows that the two logs differ at entry {index}."),
@@ -96,17 +95,19 @@ impl Explainer<'_> {
             let label = format!("{owner}’s last entry");
             if theirs.term == ours.term { Value::index(&label, last.index) } else { Value::term(&label, last.term) }
         };
+        let difference = if theirs.term == ours.term {
+            format!("{id} has every [[entry]] that {candidate} has, and more")
+        } else {
+            format!("{id}’s last [[entry]] is from a later [[term]]")
+        };
         vec![
-            self.step(
+            Step::new(
                 Check,
                 format!("{candidate} asks {id} for its vote. Whose log is more up to date?"),
-                &format!(
-                    "The [[terms|term]] of the last entries decide, and the length breaks a tie. {}",
-                    self.reason()
-                ),
+                &format!("{difference}, so {id}’s log is more [[up to date]]."),
                 compare(value(candidate, theirs), "<", value(id, ours)),
             ),
-            self.step(
+            Step::new(
                 With,
                 format!("{id} refuses to vote for {candidate}."),
                 &format!("It doesn’t matter how high {candidate}’s own term is, because only its log is compared."),
@@ -118,7 +119,7 @@ impl Explainer<'_> {
     fn terms(&self, leader: NodeId, theirs: Term, ours: Term) -> Vec<Step> {
         let id = self.id;
         vec![
-            self.step(
+            Step::new(
                 Check,
                 format!("The old leader {leader} reaches {id}. Is it still in charge?"),
                 &format!("Every message carries the [[term]] of its sender.{}", self.missing(leader)),
@@ -128,7 +129,7 @@ impl Explainer<'_> {
                     Value::term(&format!("{id} is in"), ours),
                 ),
             ),
-            self.step(
+            Step::new(
                 With,
                 format!("{id} rejects the message, and keeps its log."),
                 &format!("Its reply carries the higher term {ours}, which forces {leader} to [[step down]]."),
@@ -139,10 +140,12 @@ impl Explainer<'_> {
 
     fn earlier_term(&self, entry: EntryId, term: Term) -> Vec<Step> {
         let (id, write) = (self.id, self.write(entry));
-        let mut steps = vec![self.step(
+        let mut steps = vec![Step::new(
             Check,
-            format!("A majority has {write}. Is it from the term that {id} leads?"),
-            "No. An [[entry]] keeps its [[term]], even when a later leader copies it.",
+            format!("A majority has {write}. May {id} say “saved”?"),
+            &format!(
+                "No, because {write} is from an earlier [[term]]. Since then, another leader may have written something else in its place."
+            ),
             compare(
                 Value::term(&format!("{write} is from"), entry.term),
                 "<",
@@ -150,13 +153,12 @@ impl Explainer<'_> {
             ),
         )];
         steps.extend(self.newer_rival(&write));
-        steps.push(self.step(
+        steps.push(Step::new(
             With,
             format!("{id} doesn’t commit {write} yet."),
-            &format!("It waits until a majority also has an entry from its own term {term}."),
+            &format!("The client keeps waiting, so no promise breaks if {write} gets lost."),
             self.withholds_answer(),
         ));
-        steps.extend(self.newer_entry(entry, term));
         steps
     }
 
@@ -168,40 +170,20 @@ impl Explainer<'_> {
             return None;
         }
 
-        Some(self.step(
+        Some(Step::new(
             Danger,
             format!("{rival} can still be elected."),
             &format!(
-                "Voters compare only the last entries of two logs. {rival}’s {} has a higher term than {write}, so \
-                 even the servers that have {write} would vote for {rival}.",
+                "Its {} is from a later term than {write}, so its log counts as more [[up to date]]. Even the servers \
+                 that have {write} would vote for {rival}.",
                 self.write(theirs)
             ),
-            last_terms(rival, theirs.term, ">", ours.term),
-        ))
-    }
-
-    /// Plays a write in the leader's own `term`, and shows that the rival can no longer win.
-    fn newer_entry(&self, entry: EntryId, term: Term) -> Option<Step> {
-        let (id, write, rival) = (self.id, self.write(entry), self.damage.rival()?);
-        let next = unrelated_write(&write);
-        let (run, at) = (self.with_write(next.clone()), self.decision.at + ROUND_TRIP);
-        let view = view_at(&run, at)?;
-        let theirs = last_entry(&view, rival)?;
-        if !entry_at(server(&view, id)?, entry.index)?.committed || theirs.term >= term {
-            return None;
-        }
-
-        Some(Step {
-            kind: Protection,
-            title: format!("One entry from term {term} makes {write} safe."),
-            body: format!(
-                "Suppose that {id} gets {next}, and copies it to a majority. These servers now refuse to vote for \
-                 {rival}, so {id} can commit both writes."
+            compare(
+                Value::term(&format!("{rival}’s last entry"), theirs.term),
+                ">",
+                Value::term("a voter’s last entry", ours.term),
             ),
-            card: last_terms(rival, theirs.term, "<", term),
-            run,
-            at,
-        })
+        ))
     }
 
     /// Without a `leader`, the deciding server leads, and counts its own copy.
@@ -209,13 +191,13 @@ impl Explainer<'_> {
         let (id, write) = (self.id, self.write(memory));
         let (own, sender) = (self.actor(id), leader.map_or(Actor::Client, |leader| self.actor(leader)));
         vec![
-            self.step(
+            Step::new(
                 Check,
                 format!("{id} has received {write}. Would its copy survive a crash?"),
                 "No. A new [[entry]] goes into memory first, and a server that crashes keeps only what is on its disk.",
                 compare(Value::plain("entries on disk", &disk), "<", Value::plain("entries in memory", &memory.index)),
             ),
-            self.step(
+            Step::new(
                 With,
                 format!("{id} waits until {write} is on disk."),
                 "Only then does its copy count toward a [[majority]].",
@@ -228,13 +210,13 @@ impl Explainer<'_> {
         let (id, sign) = (self.id, if number == last { "=" } else { "<" });
         let [number, last] = [number, last].map(|sequence| format!("#{}", sequence.0));
         vec![
-            self.step(
+            Step::new(
                 Check,
                 format!("Request {number} is in the log twice. Has {id} applied it before?"),
                 "Yes. For each client, a server remembers the number of the last request that it has [[applied|apply]].",
                 compare(Value::plain("this request", &number), sign, Value::plain("last applied", &last)),
             ),
-            self.step(
+            Step::new(
                 With,
                 format!("{id} skips the second copy of request {number}."),
                 "The client gets the answer from the first attempt, and the count stays right.",
@@ -275,8 +257,4 @@ impl Explainer<'_> {
 fn too_few(label: &str, count: &Count) -> Card {
     let needed = Value::plain(&format!("a majority of {}", count.voters.len()), &count.needed());
     compare(Value::plain(label, &count.counted.len()), "<", needed)
-}
-
-fn last_terms(rival: NodeId, theirs: Term, sign: &'static str, voters: Term) -> Card {
-    compare(Value::term(&format!("{rival}’s last entry"), theirs), sign, Value::term("a voter’s last entry", voters))
 }
