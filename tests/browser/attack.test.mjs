@@ -255,7 +255,8 @@ test("the main button alone leads through an attack to its lesson, and wins noth
   const corners = new Set();
   for (const label of ["Show me", "Cut off S4 and S5", "Show the damage", "Switch the rule on", "Next", "Play with the rule", "Next: "]) {
     await main.filter({ hasText: label }).waitFor();
-    corners.add(await main.evaluate((it) => `${it.getBoundingClientRect().right} ${it.getBoundingClientRect().bottom}`));
+    const { x, y, width, height } = await main.boundingBox();
+    corners.add(`${Math.round(x + width)} ${Math.round(y + height)}`);
     await main.click();
   }
   await page.waitForURL(/#lesson=0?2/);

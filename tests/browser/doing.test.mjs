@@ -29,7 +29,7 @@ test("the menu opens with the right button, the menu key and the key A, and retu
     await person.menu.waitFor();
     assert.match(await focused(), /^Crash/);
     for (const [next, name] of [
-      ["ArrowDown", /^Start an election/],
+      ["ArrowDown", /^Write to it/],
       ["End", /^Settings and rules/],
       ["d", /^Disk/],
     ]) {
