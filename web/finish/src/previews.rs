@@ -17,7 +17,7 @@ const PICTURE_OF_MAIN_PAGE: &str = "PREVIEW_PICTURE";
 const PICTURE_OF_TOUR: &str = "tour/preview.png";
 /// The name of all attacks together. The first attack has it as its title, too.
 const ATTACKS: &str = "Make it lie";
-const ABOUT_ATTACKS: &str = "This cluster promises that a confirmed write is never lost. Can you make it lie?";
+const ABOUT_ATTACKS: &str = "This cluster promises that a saved write is never lost. Can you make it lie?";
 
 /// The content of such a page.
 struct Preview<'a> {
