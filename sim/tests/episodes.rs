@@ -82,7 +82,7 @@ fn an_election_and_a_write_have_two_sentences_each() {
     assert_eq!(
         watched.headlines,
         [
-            "S1 asks for votes in term 1. Its timer ran out.",
+            "S1 asks for votes in term 1. It has timed out.",
             won,
             "S1 copies x=1 to a majority before it answers the client.",
             committed

@@ -98,7 +98,7 @@ fn two_candidates(side: &[NodeId]) -> Watched {
 #[test]
 fn a_split_vote_is_one_sentence() {
     let mut watched = two_candidates(&[S3, S4, S5]);
-    assert_eq!(watched.running(), ["S3 and S5 split the vote. Random timers will break the tie."]);
+    assert_eq!(watched.running(), ["S3 and S5 split the vote. Random timeouts will break the tie."]);
 
     // The old leader on the other side doesn't hide the tie, and the meter has both candidates.
     let meter = watched.headline().meter.expect("the candidates count");

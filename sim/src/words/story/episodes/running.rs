@@ -139,7 +139,7 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
             // Each further name would be a new sentence to read.
             let who = if all.len() == 2 { candidates(&all) } else { "Several candidates".into() };
             let words = Words::new(Topic::Running, format!("{who} split the vote."));
-            return Some(words.with_detail(Some("Random timers will break the tie.".into())));
+            return Some(words.with_detail(Some("Random timeouts will break the tie.".into())));
         }
         Some(refusal) if is_decided => {
             let quorum = quorum_name(&best.votes()?);
@@ -156,7 +156,7 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
             let (first, rivals) = contenders.split_first()?;
             let detail = match first.reason {
                 _ if !rivals.is_empty() => Some("It has a rival.".into()),
-                ElectionReason::Timeout => Some("Its timer ran out.".into()),
+                ElectionReason::Timeout => Some("It has timed out.".into()),
                 ElectionReason::Requested | ElectionReason::Transfer => None,
             };
             let text = format!("{}{} asks for votes in term {term}.", untold_crash(first, terms), first.candidate);
