@@ -133,7 +133,7 @@ fn wrong_files_are_refused_with_a_reason() {
         (text.replace("\"time_out\": \"S1\"", "\"time_out\": \"S9\""), "S9"),
         (text.replace("-heal", "-mend"), "is not a move"),
         (text.replace("[\"skip-up-to-date-check\"]", "[]"), "a level has both a `rule` that is off and `mistakes`"),
-        (text.replace("\"server\": \"S1\"", "\"server\": \"S2\""), "no client gets a write confirmed"),
+        (text.replace("\"server\": \"S1\"", "\"server\": \"S2\""), "no client gets a write saved"),
         (text.replace("[\"x=3\"]", "[\"x\"]"), "“x” is not a write"),
         (text.replace("[\"x=3\"]", "[]"), "needs at least one write"),
     ] {
