@@ -130,7 +130,7 @@ test("the final test leads to the end, and to a link, which a friend attacks on 
   await look(page, "end");
   await page.reload();
   await button("End").click();
-  await button(/^Four copies, and still lost\? Commit an entry.* Held$/).click();
+  await button(/^Four copies, and still lost\? Never commit an entry.* Held$/).click();
   await story.getByText("Attack 6: Four copies").waitFor();
   await button("Copy the link “Break my Raft”").click();
   const link = await linkOn(page);

@@ -44,16 +44,14 @@ pub(super) enum Goal {
     Leads(NodeId),
     /// A write has no answer, while most servers are down.
     Stuck,
-    /// The latest write is not saved yet, while most servers are down.
-    Waiting,
-    /// The latest write is saved, while exactly two servers are down.
-    Resumed,
+    /// A further write is saved, while two servers are down that have stored an earlier write.
+    WrittenWithoutOtherPair,
     /// All servers run, but none of them reaches a majority.
     NoMajorityAnywhere,
     /// All servers have the same term and the same last entry, under a later leader than at the previous goal.
     RepairedByNewLeader,
-    /// There is no leader, although a term has already ended since the last one.
-    TermLost,
+    /// Two candidates ask for votes in the same term.
+    TwoCandidates,
     /// No log has the stranded write any more.
     Erased,
     AnyOf(&'static [Goal]),
@@ -96,11 +94,16 @@ impl Task {
                 down * 2 > view.servers.len()
                     && view.requests.iter().filter(|request| !is_saved(request)).any(has_waited)
             }
-            (Goal::Waiting, _) => down * 2 > view.servers.len() && view.requests.last().is_some_and(|it| !is_saved(it)),
             (Goal::NoMajorityAnywhere, _) => down == 0 && view.servers.iter().all(is_alone),
             (Goal::RepairedByNewLeader, _) => self.reaches(Goal::NewLeader, view) && self.reaches(Goal::Agreed, view),
-            (Goal::Resumed, _) => down == 2 && view.requests.last().is_some_and(is_saved),
-            (Goal::TermLost, leader) => leader.is_none() && view.servers.iter().any(|it| it.term.0 >= self.term.0 + 2),
+            (Goal::WrittenWithoutOtherPair, _) => {
+                let has_left_later = |server: &&ServerView| server.role.is_none() && !server.log.is_empty();
+                view.servers.iter().filter(has_left_later).count() >= 2 && self.reaches(Goal::Written(2), view)
+            }
+            (Goal::TwoCandidates, _) => {
+                let candidates = || view.servers.iter().filter(|server| server.role == Some(Role::Candidate));
+                candidates().any(|one| candidates().any(|other| other.id != one.id && other.term == one.term))
+            }
             (Goal::Erased, _) => self.stranded(view).next().is_none(),
             (Goal::AnyOf(goals), _) => goals.iter().any(|goal| self.reaches(*goal, view)),
             (_, None) => false,

@@ -149,8 +149,6 @@ impl Task {
             Some(goal) if self.reaches(goal, view) => Self { step: self.step + 1, ..self }.begun(view),
             // The write has met the other fate, so the learner needs a new one.
             Some(Goal::Inherited | Goal::Erased) if !self.is_stranded(view) => Self::new(self.number, view),
-            // Only the terms after the latest leader count.
-            Some(Goal::TermLost) => self.begun(view),
             // After a step back in time, the next request has an old number.
             _ => Self { requests: self.requests.min(view.requests.len()), ..self },
         }

@@ -53,8 +53,11 @@ fn solutions() -> Vec<Solution> {
         vec![cut(two), heal()],
     ];
     let after_tour = [
-        (1, vec![(crash(&[3, 4, 5]), 100), (put(), 10), (restart(&[3]), 1_000)]),
-        (2, vec![(crash(&[1, 2, 3]), 1_000), (restart(&[3]), 1_500)]),
+        (
+            1,
+            vec![(crash(&[4, 5]), 100), (put(), 500), ([restart(&[4, 5]), crash(&[2, 3])].concat(), 500), (put(), 500)],
+        ),
+        (2, vec![([two, five].map(|server| Command::TimeOut { server }).into(), 1_500)]),
         (3, vec![(cut(one), 20), (put(), 1_000), (heal(), 500), (vec![write(2)], 1_000)]),
         (4, vec![(crash(&[5]), 100), (put(), 500), (crash(&[1]), 1_500), (restart(&[1, 5]), 1_000)]),
         (5, vec![([cut(one), cut(two), cut(five)].concat(), 100), (heal(), 1_500), (put(), 1_000)]),
@@ -134,4 +137,15 @@ fn a_task_leads_back_to_the_end_of_its_lesson_and_on_to_the_next_part() {
     let (back, next) = (wanted(Turn::Back), wanted(Turn::Next));
     assert_eq!((back.shelf, &*back.name, back.beat), (Shelf::Lessons, "3", usize::MAX));
     assert_eq!((next.shelf, &*next.name), (Shelf::Attacks, "4"));
+}
+
+#[test]
+fn two_clicks_a_second_apart_make_two_candidates() {
+    let click = |server| Action::from(PanelAction::Select(Selection::Server(NodeId(server))));
+    let seconds = |seconds: usize| vec![Action::from(PlaybackAction::Frame(100_000)); 10 * seconds];
+
+    for (first, second) in [(2, 5), (3, 4), (5, 2), (4, 2)] {
+        let moves = [seconds(first as usize), vec![click(first)], seconds(1), vec![click(second)], seconds(20)];
+        assert!(task(&after(open(2, "tour"), moves.concat())).is_done(), "S{first} and S{second}");
+    }
 }
