@@ -223,8 +223,10 @@ fn a_start_hashes_the_state_only_for_the_last_entries() {
         options::<Counted>().compare_every(Some(Duration::from_micros(1))).open(folder.join("1")).expect("it starts")
     };
     let server = start();
-    let hashes = (0..100).map(|_| server.apply(()).wait().expect("an answer")).max();
-    assert!(hashes > Some(50), "{hashes:?}");
+
+    // A server rests after a slow hash, so a busy machine needs more commands for the same number of hashes.
+    let mut counts = (0..100_000).map(|_| server.apply(()).wait().expect("an answer"));
+    assert!(counts.any(|hashes| hashes > 100));
     server.stop().wait().expect("it stops");
 
     let hashes = start().apply(()).wait().expect("an answer");
