@@ -120,6 +120,11 @@ pub(crate) fn words_of_entries(state: &State) -> Vec<String> {
     crate::common::cluster::cargo(state).entries.iter().map(|(_, words)| words.clone()).collect()
 }
 
+/// Returns the servers that the ring marks as taking a click.
+pub(crate) fn invited(state: &State) -> Vec<NodeId> {
+    crate::common::staging::Staging::of(state).invited
+}
+
 /// Returns the text of a file of the tour.
 pub(crate) fn tour_file(name: &str) -> String {
     read_static(&format!("tour/{name}.json"))

@@ -5,7 +5,6 @@ use raftarium_sim::levels;
 
 use super::screen::Screen;
 use super::*;
-use crate::common::staging::Staging;
 use crate::facts::progress::LESSONS;
 use crate::fixture::{after, attack_as_html, files, start};
 use crate::state::address::{Asked, parse};
@@ -282,7 +281,7 @@ fn the_servers_that_take_a_click_are_marked_and_the_caption_says_what_it_does() 
         let state = numbered(number, "");
         // Attack 8 only loses messages.
         let takes_clicks = number != 8;
-        assert_eq!(Staging::of(&state).invited.len(), if takes_clicks { 5 } else { 0 }, "attack {number}");
+        assert_eq!(crate::fixture::invited(&state).len(), if takes_clicks { 5 } else { 0 }, "attack {number}");
 
         let page = attack_as_html(&state);
         assert_eq!(page.contains("Click a server to"), takes_clicks, "attack {number}");
@@ -292,8 +291,8 @@ fn the_servers_that_take_a_click_are_marked_and_the_caption_says_what_it_does() 
     // After the only crash, a click can only restart a server. A solution takes no clicks.
     let crashed =
         after(numbered(2, ""), [ploy(AttackAction::Strike(Move::Crash(NodeId(3)))), ploy(AttackAction::Skip)]);
-    assert_eq!(Staging::of(&crashed).invited, [NodeId(3)]);
-    assert!(Staging::of(&after(crashed, [ploy(AttackAction::Next)])).invited.is_empty());
+    assert_eq!(crate::fixture::invited(&crashed), [NodeId(3)]);
+    assert!(crate::fixture::invited(&after(crashed, [ploy(AttackAction::Next)])).is_empty());
 }
 
 #[test]
