@@ -11,6 +11,9 @@ const visit = await sharedVisit({ reducedMotion: "reduce" });
 
 /** Returns the station and the caption on the screen, and the place of the main button. Runs in the page. */
 function look() {
+  // The generated first screen stands in for the program until the tour has loaded.
+  if (document.querySelector("#tour-opening")) return undefined;
+
   const header = document.querySelector("header .place")?.textContent ?? "";
   const station = document.querySelector(".tour") ? "Tour" : /^\w+ \d+/.exec(header)?.[0];
   const button = document.querySelector("#next-step");
