@@ -231,3 +231,16 @@ test("axe finds no fault in a move, a prediction, a challenge or the ending", as
     assert.deepEqual(await violations(page), [], screen);
   }
 });
+
+test("the main button is plain until the event is over, and works before that", async (t) => {
+  const { page, person } = await open(t, "candidate", {});
+  const main = page.locator("#app #next-step");
+  await page.locator("#app #next-step.primary").waitFor();
+
+  // Dragging the slider stops the event at its beginning.
+  await page.getByRole("slider", { name: english.page.moment }).press("Home");
+  await page.locator("#app #next-step:not(.primary)").waitFor();
+  assert.equal(await person.button(english.page.play).count(), 1);
+  await main.click();
+  await reach(page, "term");
+});

@@ -383,3 +383,20 @@ fn a_lecture_of_version_2_lets_a_restart_forget_the_vote_only_in_a_board_without
     let with_step = Lecture::read(&older.replace("the vote", "the vote\\nS1 wins")).expect("a lecture");
     assert!(with_step.to_json().contains("without saving the vote before replying"));
 }
+
+#[test]
+fn the_main_button_passes_a_question_in_the_course_but_not_in_a_lecture_or_in_the_exam() {
+    let passes = |mut state: Rc<State>| {
+        while !state.place.lesson().expect("a lesson").has_choice() {
+            state = act(state, turn(Turn::Next));
+        }
+        let feedback = act(state, turn(Turn::Next)).place.lesson().expect("a lesson").feedback.clone();
+        feedback.is_some_and(|feedback| feedback.given.is_none())
+    };
+    let alone = |name: &str| act(start(), OpenAction::Want(Wanted::new(Shelf::Lessons, name)));
+    let name = "06-when-is-an-entry-safe";
+
+    assert!(passes(alone(name)));
+    assert!(!passes(alone("12-safe-to-apply")));
+    assert!(!passes(act(opened(&json!([{ "lesson": name }])), LectureAction::Next)));
+}
