@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::path::Path;
 use std::{fs, io};
 
-use pulldown_cmark::{Event, Options, Parser, Tag, html};
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 use crate::files::{escape_html, files, repository, source};
 
@@ -54,6 +54,16 @@ fn page_of(file: &str) -> String {
 /// Renders the guide. A link to the core leads to the definition that its text names.
 fn guide_as_html(markdown: &str) -> String {
     let mut events = Vec::from_iter(Parser::new_ext(markdown, Options::ENABLE_TABLES));
+
+    // A block quote is a note for readers of the repository.
+    let mut is_in_note = false;
+    events.retain(|event| {
+        is_in_note |= matches!(event, Event::Start(Tag::BlockQuote(_)));
+        let stays = !is_in_note;
+        is_in_note &= !matches!(event, Event::End(TagEnd::BlockQuote(_)));
+        stays
+    });
+
     for position in 1..events.len() {
         let [Event::Start(Tag::Link { dest_url, .. }), text] = &mut events[position - 1..=position] else { continue };
         if let Some(address) = dest_url.strip_prefix(LOCAL_PAGE) {
@@ -74,14 +84,16 @@ fn listing(source: &str) -> String {
     let mut listing = String::new();
     for line in source.lines() {
         let text = escape_html(line);
-        if line.trim_start().starts_with("//") {
-            _ = writeln!(listing, "<i>{text}</i>");
-        } else if let Some(name) = defined_name(line).filter(|name| !anchors.contains(name)) {
+        let tag = if line.trim_start().starts_with("//") { "i" } else { "span" };
+        let mut anchor = String::new();
+        if let Some(name) = defined_name(line).filter(|name| !anchors.contains(name)) {
             anchors.push(name);
-            _ = writeln!(listing, "<span id=\"{name}\">{text}</span>");
-        } else {
-            _ = writeln!(listing, "{text}");
+            anchor = format!(" id=\"{name}\"");
         }
+
+        // A narrow screen wraps the line, and continues it below its indentation.
+        let indent = line.len() - line.trim_start().len();
+        _ = write!(listing, "<{tag}{anchor} style=\"--indent:{indent}ch\">{text}\n</{tag}>");
     }
     listing
 }
@@ -143,11 +155,14 @@ mod tests {
         }
 
         assert!(guide.contains("href=\"../#question=figure-8\""));
-        assert!(!guide.contains(LOCAL_PAGE) && !guide.contains(CORE));
+        assert!(!guide.contains(LOCAL_PAGE) && !guide.contains(CORE) && !guide.contains("cargo xtask"));
     }
 
     #[test]
     fn source_text_stays_text() {
-        assert_eq!(listing("fn a<T>() {}\n// <b>"), "<span id=\"a\">fn a&lt;T>() {}</span>\n<i>// &lt;b></i>\n");
+        assert_eq!(
+            listing("fn a<T>() {}\n  // <b>"),
+            "<span id=\"a\" style=\"--indent:0ch\">fn a&lt;T>() {}\n</span><i style=\"--indent:2ch\">  // &lt;b>\n</i>"
+        );
     }
 }
