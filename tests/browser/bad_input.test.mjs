@@ -89,6 +89,7 @@ test("the page reports a program that cannot be loaded", async () => {
   for (const [way, file, answer] of [
     ["no network", "**/*.wasm", (route) => route.abort()],
     ["not on the host", "**/*.js", (route) => route.fulfill({ status: 404, contentType: "text/plain", body: "not found" })],
+    ["no store", "**/store/*/page.js", (route) => route.abort()],
     ["an incomplete file", "**/*.wasm", (route) => route.fulfill({ contentType: "application/wasm", body: "half a program" })],
   ]) {
     const page = await visit.context.newPage();
@@ -102,6 +103,39 @@ test("the page reports a program that cannot be loaded", async () => {
     assert.match(said, /reload/);
     await page.close();
   }
+});
+
+test("a program that fails at its first picture leaves no empty page", async (t) => {
+  const page = await visit.context.newPage();
+  t.after(() => page.close());
+  await page.route("**/store/*/page.js", (route) => route.fulfill({ contentType: "text/javascript", body: "" }));
+  await page.goto(visit.url);
+  assert.match(await page.getByRole("alert").innerText(), /could not start.*raftariumWork/);
+});
+
+test("a missing font or picture, and the errors of an extension, are no failure of the start", async (t) => {
+  const page = await visit.context.newPage();
+  t.after(() => page.close());
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(/\.wasm$/, (route) => released.then(() => route.continue()));
+  await page.route(/\.(woff2|svg|png)$/, (route) => route.abort());
+  await page.goto(visit.url, { waitUntil: "domcontentloaded" });
+
+  await page.evaluate(async () => {
+    const picture = document.body.appendChild(Object.assign(new Image(), { src: "missing.png" }));
+    await new Promise((resolve) => (picture.onerror = resolve));
+    reportError(new Error("of an extension"));
+    await new Promise((resolve) => {
+      addEventListener("unhandledrejection", resolve);
+      document.body.append(Object.assign(document.createElement("script"), { text: "Promise.reject('of an extension')" }));
+    });
+  });
+  assert.deepEqual(await page.locator(".failure").allTextContents(), []);
+
+  release();
+  await page.locator("#app > .starting").waitFor({ state: "detached", timeout: 90_000 });
+  await page.getByRole("button", { name: "Write", exact: true }).waitFor();
 });
 
 test("a browser that is too old gets a message with the first versions that work", async () => {

@@ -26,6 +26,6 @@ pub(crate) fn add_store(folder: &Path) -> io::Result<()> {
         Vec::from_iter(scripts.iter().map(|script| format!("<link rel=\"modulepreload\" href=\"{place}/{script}\">")));
 
     let page = folder.join("index.html");
-    replace_in(&page, "\"store/page.js\"", &format!("\"{place}/page.js\""))?;
+    replace_in(&page, "\"./store/page.js\"", &format!("\"./{place}/page.js\""))?;
     replace_in(&page, "</head>", &format!("{}</head>", preloads.concat()))
 }
