@@ -62,6 +62,11 @@ fn links_of_496930bf_keep_their_leaders_entries_and_answers() {
     assert_outcomes_stay("496930bf");
 }
 
+#[test]
+fn links_of_c65c9103_keep_their_leaders_entries_and_answers() {
+    assert_outcomes_stay("c65c9103");
+}
+
 fn opened(name: &str) -> (Stored, Comparison) {
     let text = text(name);
     let stored = if name.ends_with(".json") { Stored::from_json(&text) } else { Stored::from_link(text.trim()) };

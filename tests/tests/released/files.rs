@@ -189,7 +189,8 @@ fn all_released_questions_still_have_their_ids_and_runs() {
         }
     }
 
-    let (first, later) = (text("2d3de3e0/questions.txt"), text("496930bf/questions.txt"));
+    let first = text("2d3de3e0/questions.txt");
+    let later = ["496930bf/questions.txt", "c65c9103/questions.txt"].map(text).concat();
     let first = first.lines().map(|line| REPLACED.iter().find(|(old, _)| *old == line).map_or(line, |(_, new)| new));
 
     for line in first.chain(later.lines()) {

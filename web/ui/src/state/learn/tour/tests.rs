@@ -262,14 +262,18 @@ fn open_released_screens(sample: &str) -> usize {
 
 #[test]
 fn a_translation_of_a_released_tour_shows_english_where_it_has_no_text() {
-    for (sample, missing) in [("2d3de3e0/tour-language.json", "race"), ("496930bf/tour-language.json", "tie")] {
+    for (sample, missing) in [
+        ("2d3de3e0/tour-language.json", Some("race")),
+        ("496930bf/tour-language.json", Some("tie")),
+        ("c65c9103/tour-language.json", None),
+    ] {
         let languages = [tour_file("en"), released(sample)];
         let taught = open(&tour_file(PLAN), &tour_file(LESSON), &languages, &Wanted::tour()).expect("a tour");
         let tour = taught.tour().expect("the tour");
         let [english, translated] = tour.languages() else { panic!("two languages") };
 
         assert_ne!(translated.text("majority"), english.text("majority"));
-        assert_eq!(translated.text(missing), english.text(missing));
+        assert_eq!(missing.map(|key| translated.text(key)), missing.map(|key| english.text(key)));
         for key in tour.guide.contents.screens.iter().flat_map(|screen| keys_on(tour, screen)) {
             assert_ne!(translated.text(&key), key);
         }
