@@ -52,12 +52,38 @@ impl Sent {
 
     /// Adds an answer in the order of the parts, unless its question has one.
     pub(crate) fn add(&mut self, answer: Answer) {
-        let is_same = |other: &Answer| {
-            other.part == answer.part && is_same_question(&other.given.question, &answer.given.question)
-        };
-        if !self.answers.iter().any(is_same) {
+        if self.answer_to(&answer).is_none() {
             self.answers.insert(self.answers.partition_point(|other| other.part <= answer.part), answer);
         }
+    }
+
+    /// Whether both results have the same name, and are about the same lecture, exam or exercise. They are then from
+    /// one student, or from two students with one name.
+    pub(crate) fn is_namesake_of(&self, other: &Self) -> bool {
+        let name = |sent: &Self| Vec::from_iter(sent.name.split_whitespace()).join(" ").to_ascii_lowercase();
+        if self.name.is_empty() || name(self) != name(other) || self.lecture != other.lecture {
+            return false;
+        }
+
+        // Outside of lectures, only the questions tell the exam from an exercise.
+        let shares_question = self.answers.iter().any(|answer| other.answer_to(answer).is_some());
+        !self.lecture.is_empty() || shares_question || self.answers.is_empty() || other.answers.is_empty()
+    }
+
+    /// Whether this result has all answers of a namesake. A student's later link does, because first answers stay.
+    pub(crate) fn includes(&self, other: &Self) -> bool {
+        let has = |answer: &Answer| {
+            let Given { answer: text, is_right, .. } = &answer.given;
+            self.answer_to(answer).is_some_and(|own| own.answer == *text && own.is_right == *is_right)
+        };
+        self.is_namesake_of(other) && other.answers.iter().all(has)
+    }
+
+    /// Returns this result's answer to the question of `other`.
+    fn answer_to(&self, other: &Answer) -> Option<&Given> {
+        let is_same =
+            |own: &&Answer| own.part == other.part && is_same_question(&own.given.question, &other.given.question);
+        self.answers.iter().find(is_same).map(|own| &own.given)
     }
 
     /// Returns the number of right answers.

@@ -2,6 +2,9 @@
 //!
 //! Nothing vanishes silently: each file, mail and link either gives a result or is named as unread. A dropped file
 //! stands in the same field between two marker lines, so the teacher can correct or delete it like pasted text.
+//!
+//! A name doesn't identify a student. Two results with one name become one row only if that loses no answer, and the
+//! teacher is told about both cases.
 
 use super::Sent;
 use super::search::{Content, Found, search};
@@ -36,6 +39,8 @@ pub(crate) enum Reason {
     Damaged,
     /// The same result of the student with this name is already counted.
     Repeats(String),
+    /// Of this result and an earlier one with this name, only the result that includes the other is counted.
+    Overlaps(String),
 }
 
 /// A dropped file, or the pasted text between two files.
@@ -97,19 +102,38 @@ impl Class {
             self.report(source, section, 1, Reason::NoResult);
         }
 
-        let counted_before = self.results.len();
+        let mut seen = Vec::new();
         for Found { line, content } in found {
             match content {
                 Content::OtherLink => self.report(source, section, line, Reason::OtherLink),
                 Content::Damaged => self.report(source, section, line, Reason::Damaged),
-                Content::Result(sent) if sent.name.is_empty() || !self.results.contains(&sent) => {
-                    self.results.push(sent);
-                }
+                Content::Result(sent) if sent.name.is_empty() => self.results.push(sent),
                 // A mail has its link once as text, and up to twice more as HTML.
-                Content::Result(sent) if is_mail && self.results[counted_before..].contains(&sent) => {}
-                Content::Result(sent) => self.report(source, section, line, Reason::Repeats(sent.name)),
+                Content::Result(sent) if is_mail && seen.contains(&sent) => {}
+                Content::Result(sent) => {
+                    seen.push(sent.clone());
+                    if let Some(reason) = self.add(sent) {
+                        self.report(source, section, line, reason);
+                    }
+                }
             }
         }
+    }
+
+    /// Counts a result that has a name. Returns the reason if it gets no further row.
+    fn add(&mut self, sent: Sent) -> Option<Reason> {
+        if self.results.contains(&sent) {
+            return Some(Reason::Repeats(sent.name));
+        }
+        if self.results.iter().any(|earlier| earlier.includes(&sent)) {
+            return Some(Reason::Overlaps(sent.name));
+        }
+
+        let replaced = self.results.iter().position(|earlier| sent.includes(earlier));
+        let reason = replaced.map(|_| Reason::Overlaps(sent.name.clone()));
+        self.results.retain(|earlier| !sent.includes(earlier));
+        self.results.insert(replaced.unwrap_or(self.results.len()), sent);
+        reason
     }
 
     /// Notes a problem in a line of `section`.

@@ -78,6 +78,24 @@ impl<'a> Table<'a> {
         Self { rows, columns }
     }
 
+    /// Returns the name in a row. Further results with the same name have a number: `Ann (2)`.
+    pub(crate) fn name(&self, row: usize) -> String {
+        let name = &self.rows[row].name;
+        match self.namesakes_above(row) {
+            0 => name.clone(),
+            earlier => format!("{name} ({})", earlier + 1),
+        }
+    }
+
+    /// Returns each name that has several rows, which may be from one student.
+    pub(crate) fn repeated_names(&self) -> impl Iterator<Item = &str> {
+        (0..self.rows.len()).filter(|&row| self.namesakes_above(row) == 1).map(|row| self.rows[row].name.as_str())
+    }
+
+    fn namesakes_above(&self, row: usize) -> usize {
+        self.rows[..row].iter().filter(|earlier| earlier.is_namesake_of(&self.rows[row])).count()
+    }
+
     /// Returns all questions. Those with the most wrong answers come first.
     pub(crate) fn missed(&self) -> Vec<Missed<'a>> {
         let mut all: Vec<Missed<'a>> = Vec::new();
@@ -109,9 +127,9 @@ impl<'a> Table<'a> {
 
         // Without the byte order mark, Excel doesn't read UTF-8.
         let mut csv = format!("\u{feff}{}\r\n", Vec::from_iter(head.map(|text| text_cell(&text))).join(","));
-        for sent in self.rows {
+        for (row, sent) in self.rows.iter().enumerate() {
             let given = || self.columns.iter().map(|column| column.of(sent));
-            let mut cells = vec![text_cell(&sent.name), sent.right().to_string(), sent.answers.len().to_string()];
+            let mut cells = vec![text_cell(&self.name(row)), sent.right().to_string(), sent.answers.len().to_string()];
             cells.extend(given().map(|it| it.map_or_else(String::new, |it| u8::from(it.is_right).to_string())));
             cells.extend(given().map(|it| text_cell(it.map_or("", |it| &it.answer))));
             cells.push(sent.asked.map_or_else(String::new, |_| sent.total().to_string()));

@@ -125,3 +125,51 @@ fn a_score_includes_the_skipped_questions_if_the_result_has_their_number() {
         assert_eq!((class.results[0].right(), class.results[0].total()), (1, total), "{field}");
     }
 }
+
+/// Returns a link with an answer to each part, where `-` is a skipped part and `y` is right.
+fn link_in(lecture: &str, name: &str, answers: &str) -> String {
+    let mut sent = Sent { name: name.into(), lecture: lecture.into(), ..Sent::default() };
+    for (part, letter) in (1..).zip(answers.chars()).filter(|(_, letter)| *letter != '-') {
+        let given = Given { question: format!("Question {part}"), answer: letter.into(), is_right: letter == 'y' };
+        sent.add(Answer { part: (!lecture.is_empty()).then_some(part), given });
+    }
+    sent.to_link().expect("a link")
+}
+
+#[test]
+fn results_with_one_name_share_a_row_only_if_no_answer_is_lost_and_the_teacher_is_told() {
+    // Each case has the links, the rows with their numbers of answers, the merged links, and the repeated names.
+    let cases = [
+        ("Ann:n- Ann:ny", "Ann 2", 1, 0),
+        ("Ann:ny Bo:ny Ann:n-", "Ann 2, Bo 2", 1, 0),
+        ("Ann:-- ann:ny", "ann 2", 1, 0),
+        ("Ann:n- Ann:-y Ann:ny", "Ann 2", 1, 0),
+        ("Ann:n- Ann:yy", "Ann 1, Ann (2) 2", 0, 1),
+        ("Ann:ny- Ann:n-y", "Ann 2, Ann (2) 2", 0, 1),
+        ("Ann:a- Ann:b- Ann:by Ann:c-", "Ann 1, Ann (2) 2, Ann (3) 1", 1, 1),
+        (":n- :ny", " 1,  2", 0, 0),
+    ];
+    for lecture in ["Raft", ""] {
+        for (links, rows, merged, repeated) in cases {
+            let links = links.split(' ').filter_map(|link| link.split_once(':'));
+            let text = Vec::from_iter(links.map(|(name, answers)| link_in(lecture, name, answers))).join("\n");
+            let class = Class::read(&text);
+            let table = table::Table::of(&class.results);
+
+            let row = |(row, sent): (usize, &Sent)| format!("{} {}", table.name(row), sent.answers.len());
+            assert_eq!(Vec::from_iter(class.results.iter().enumerate().map(row)).join(", "), rows);
+            assert!(class.unread.iter().all(|unread| matches!(unread.reason, Reason::Overlaps(_))), "{rows}");
+            assert_eq!((class.unread.len(), table.repeated_names().count()), (merged, repeated), "{rows}");
+            assert_eq!(table.to_csv().contains("Ann (2)"), repeated > 0, "{rows}");
+        }
+    }
+}
+
+#[test]
+fn a_student_has_a_row_for_each_lecture_and_each_exercise() {
+    let sources = [("Raft", "y-"), ("Paxos", "yy"), ("", "y-"), ("", "-y")];
+    let class = Class::read(&sources.map(|(lecture, answers)| link_in(lecture, "Ann", answers)).join("\n"));
+
+    assert_eq!((class.results.len(), class.unread.len()), (4, 0));
+    assert_eq!(table::Table::of(&class.results).repeated_names().count(), 0);
+}

@@ -47,6 +47,7 @@ pub(super) fn class(dispatch: &Dispatch, text: &AttrValue) -> Html {
                 }
             </div>
             { for class.unread.iter().map(|unread| html! { <p class="wrong">{ warning(unread) }</p> }) }
+            { for table.repeated_names().map(|name| html! { <p class="wrong">{ warning_of_name(name) }</p> }) }
             if !class.results.is_empty() {
                 { students(&table) }
                 { questions(&table) }
@@ -72,18 +73,29 @@ fn warning(Unread { file, sender, line, reason }: &Unread) -> String {
         Reason::OtherLink => format!("{subject} has a link without a result."),
         Reason::Damaged => format!("{subject} has a damaged or incomplete result."),
         Reason::Repeats(name) => format!("{subject} repeats the result of {name}."),
+        Reason::Overlaps(name) => format!(
+            "{subject} has another result with the name {name}. One of the two includes all answers of the other, so \
+             only that result is counted. If two students have this name, ask one to send a link with another name."
+        ),
     }
+}
+
+fn warning_of_name(name: &str) -> String {
+    format!(
+        "Several results with the name {name} have different answers, so each has a row and is counted. If they are \
+         from one student, delete the links that should not count."
+    )
 }
 
 fn students(table: &Table<'_>) -> Html {
     let head = |column: &Column<'_>| html! { <th scope="col" title={column.text()}>{ &column.label }</th> };
-    let row = |sent: &Sent| {
+    let row = |(row, sent): (usize, &Sent)| {
         html! {
             <tr>
                 if sent.name.is_empty() {
                     <th scope="row">{ "Without a name" }</th>
                 } else {
-                    <th scope="row" translate="no"><bdi>{ &sent.name }</bdi></th>
+                    <th scope="row" translate="no"><bdi>{ table.name(row) }</bdi></th>
                 }
                 <td>{ format!("{} of {}", sent.right(), sent.total()) }</td>
                 { for table.columns.iter().map(|column| mark(column.of(sent))) }
@@ -101,7 +113,7 @@ fn students(table: &Table<'_>) -> Html {
                         { for table.columns.iter().map(head) }
                     </tr>
                 </thead>
-                <tbody>{ for table.rows.iter().map(row) }</tbody>
+                <tbody>{ for table.rows.iter().enumerate().map(row) }</tbody>
             </table>
         </div>
     }
