@@ -119,3 +119,20 @@ test("on a projector, Page Down reveals the answer and then goes on", async (t) 
   await page.keyboard.press("PageDown");
   await eventually("another kind follows", () => /#practice=2\.(?!winners)/.test(page.url()));
 });
+
+test("a question counts once, also after a reload, and the legend explains the signs of a wrong answer", async (t) => {
+  const { page, person } = await meet(visit, t, "#practice=1.winners.1");
+  const answerWrongly = async () => {
+    await choice(page, "S3").tap();
+    await person.button("Check").tap();
+    await page.locator(".practice.answered").waitFor();
+  };
+
+  await answerWrongly();
+  await page.reload();
+  await answerWrongly();
+  assert.match(await page.evaluate(() => localStorage.getItem("raftarium-practice")), / winners=0\/1\//);
+
+  while (!(await person.button("Next question").isVisible())) await page.locator("#next-step").tap();
+  assert.deepEqual(await page.locator(".of-mistakes li").allInnerTexts(), ["right, but not marked", "marked, but wrong"]);
+});

@@ -10,7 +10,7 @@ use raftarium_sim::story::commas;
 use raftarium_sim::{Timeline, View};
 use yew::prelude::*;
 
-use crate::picture::logs::{LogTable, legend};
+use crate::picture::logs::{LogTable, legend_on_paper};
 use crate::state::learn::lecture::is_text_only;
 use raftarium_sim::notation::cluster;
 
@@ -49,7 +49,7 @@ pub(crate) fn logs(view: &View) -> Html {
     html! {
         <div class="plain-logs" style={format!("--longest:{longest}")}>
             <LogTable picture={Rc::clone(&picture)} label="Logs" />
-            { legend(&picture.legend()) }
+            { legend_on_paper(&picture.legend()) }
             { cuts(view) }
         </div>
     }

@@ -10,7 +10,7 @@ use raftarium_sim::practice::{Look, Picks, Picture, Question, Row, Tile, Value};
 use yew::html::onclick;
 use yew::prelude::*;
 
-use crate::picture::logs::{LogTable, Spot, as_button, legend, verdict};
+use crate::picture::logs::{LogTable, Spot, as_button, legend, legend_on_paper, verdict};
 
 pub(super) struct Drawing<'a> {
     pub(super) question: &'a Question,
@@ -54,9 +54,25 @@ impl Drawing<'_> {
                     </div>
                 }
                 <LogTable picture={Rc::clone(&logs)} label="Logs" {ids} onpress={self.onpress()} />
-                { legend(&logs.legend()) }
+                if self.onpick.is_some() {
+                    <div class="legends">{ self.legend_of_mistakes() }{ legend(&logs.legend()) }</div>
+                } else {
+                    { legend_on_paper(&logs.legend()) }
+                }
             </div>
         }
+    }
+
+    /// Explains the signs of a wrong answer. `None` if the picture has none.
+    fn legend_of_mistakes(&self) -> Option<Html> {
+        let signs = [(Pick::Missed, "missed", "right, but not marked"), (Pick::Wrong, "amiss", "marked, but wrong")];
+        let mut keys = Vec::new();
+        for (pick, class, words) in signs {
+            if (0..self.question.choices.len()).any(|choice| self.button(choice).pick == Some(pick)) {
+                keys.push(html! { <li><span {class}><i class="tickbox" /></span>{ words }</li> });
+            }
+        }
+        (!keys.is_empty()).then(|| html! { <ul class="legend of-mistakes" aria-hidden="true">{ for keys }</ul> })
     }
 
     fn onpress(&self) -> Callback<Spot> {

@@ -13,6 +13,17 @@ pub(crate) fn legend(marks: &[Mark]) -> Html {
     html! { <ul class="legend" aria-hidden="true">{ for keys }</ul> }
 }
 
+/// Like [`legend`], for a question on paper, where students take an empty box for an answer to tick. The samples
+/// therefore have a term, and the plain entry, which claims nothing, has no sample.
+pub(crate) fn legend_on_paper(marks: &[Mark]) -> Html {
+    let marks = Vec::from_iter(marks.iter().copied().filter(|mark| *mark != Mark::Unstated));
+    html! {
+        if !marks.is_empty() {
+            <div class="paper-legend" aria-hidden="true">{ "Legend:" }{ legend(&marks) }</div>
+        }
+    }
+}
+
 /// Returns the class by which `log-table.css` draws a mark.
 pub(super) const fn class_of(mark: Mark) -> &'static str {
     match mark {

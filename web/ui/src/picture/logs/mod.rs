@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 pub(crate) use self::button::{Spot, as_button, verdict};
 pub(crate) use self::cell::single_tile;
-pub(crate) use self::legend::legend;
+pub(crate) use self::legend::{legend, legend_on_paper};
 use self::row::{Line, Name};
 use crate::picture::primer::Primer;
 use crate::widgets::keyed;

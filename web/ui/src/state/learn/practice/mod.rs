@@ -2,6 +2,7 @@
 //!
 //! Only the first answer to a question counts. The address has the question, and the storage has the [`Record`].
 
+mod answered;
 mod generated;
 mod link;
 pub(crate) mod record;
@@ -163,7 +164,9 @@ impl Practice {
         if self.given.is_none() {
             let answer = if verdict == Verdict::Revealed { "no answer".to_owned() } else { question.words(picks) };
             self.given = Some(Given { question: question.text.clone(), answer, is_right: verdict == Verdict::Right });
-            self.record.note(question.kind, verdict);
+            if answered::note(self.name) {
+                self.record.note(question.kind, verdict);
+            }
         }
 
         self.explain(question.crux(picks));
