@@ -280,7 +280,9 @@ fn the_own_rule_names_the_step_that_needs_the_change() {
         ("votes to win: 3\nvoters compare: nothing", "S3 wins term 2 with S1 S2"),
     ];
     for (changes, step) in cases {
-        assert_eq!(search(&empty(3, changes)).own_rule.unwrap().text, step, "{changes}");
+        let own_rule = search(&empty(3, changes)).own_rule.unwrap();
+        assert_eq!(own_rule.text, step, "{changes}");
+        assert!(own_rule.headline.contains(&format!("“{step}”")), "{}", own_rule.headline);
     }
 }
 

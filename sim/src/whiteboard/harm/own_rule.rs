@@ -45,14 +45,29 @@ pub(super) fn find(board: &Board, steps: &[Step]) -> Option<OwnRule> {
             }
             None => (course.states.len(), "fails", course.refusal?),
         };
+        let text_of = |line: &Option<&Step>| line.map(|step| step.text(&board.names())).unwrap_or_default();
+        let texts = Vec::from_iter(lines.iter().map(text_of));
         return Some(OwnRule {
             step: place + 1,
-            text: lines[place].map(|step| step.text(&board.names())).unwrap_or_default(),
-            headline: format!("With Raft's own rule, step {} {outcome}.", place + 1),
+            text: texts[place].clone(),
+            headline: format!("With Raft's own rule, {} {outcome}.", name_of_step(&texts, place)),
             reason,
         });
     }
     None
+}
+
+/// Names a step by its words. Readers would look for its number in the strip, which numbers its pictures instead.
+fn name_of_step(texts: &[String], place: usize) -> String {
+    const ORDINALS: [&str; 5] = ["first", "second", "third", "fourth", "fifth"];
+
+    let text = &texts[place];
+    let count = |texts: &[String]| texts.iter().filter(|other| *other == text).count();
+    match ORDINALS.get(count(&texts[..place])) {
+        _ if count(texts) == 1 => format!("the step “{text}”"),
+        Some(ordinal) => format!("the {ordinal} “{text}”"),
+        None => format!("the step “{text}” (number {} of the run)", place + 1),
+    }
 }
 
 fn play(board: &Board, origin: &Origin, lines: &[Option<&Step>]) -> Option<Course> {

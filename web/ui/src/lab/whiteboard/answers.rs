@@ -41,7 +41,7 @@ pub(super) fn answers(shown: &Shown, onspot: &Callback<Option<Spot>>) -> Html {
 }
 
 fn caveats(shown: &Shown) -> Html {
-    shown.editor.board.caveats().into_iter().map(|caveat| html! { <p class="caveat">{ caveat }</p> }).collect()
+    shown.editor.caveats().into_iter().map(|caveat| html! { <p class="caveat">{ caveat }</p> }).collect()
 }
 
 fn entry(shown: &Shown) -> Html {

@@ -255,3 +255,12 @@ fn nothing_gets_past_a_line_that_is_not_understood() {
     let running = with(&state, [BoardAction::LetItRun]);
     assert!(running.run.view.servers.iter().all(|server| server.role.is_some()));
 }
+
+#[test]
+fn a_caveat_counts_an_unread_line_from_the_top_of_its_field() {
+    for (steps, line) in [("C winns\nC crashes", 1), ("C wins\nC crashez", 2)] {
+        let state = with(&opened(THREE), [typed(Field::Then, 1, steps)]);
+        let caveats = editor(&state).caveats();
+        assert!(caveats[0].starts_with(&format!("Line {line} ")), "{caveats:?}");
+    }
+}

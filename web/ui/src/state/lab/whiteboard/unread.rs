@@ -1,6 +1,6 @@
 //! Stops the whiteboard at the first line that is not understood, because every later step could depend on it.
 
-use raftarium_sim::whiteboard::ReadError;
+use raftarium_sim::whiteboard::{Board, ReadError};
 
 use super::{Draft, Editor};
 
@@ -21,6 +21,15 @@ impl Editor {
     /// Whether the text has sentences, but no logs, steps or changed rules.
     pub(crate) fn has_only_question(&self) -> bool {
         self.error.as_ref().is_some_and(ReadError::is_only_question)
+    }
+
+    /// Returns the board's caveats. They count a line from the top of its field, as the message below the field does.
+    pub(crate) fn caveats(&self) -> Vec<String> {
+        let mut board = Board::clone(&self.board);
+        for unread in &mut board.unread {
+            unread.line = self.draft.locate(unread.line).line;
+        }
+        board.caveats()
     }
 
     /// Returns the last step that can be displayed. It can be a line that is not understood.
