@@ -85,6 +85,25 @@ test("pasted lines are explained, and other texts are refused with their first l
   await page.getByRole("heading", { name: /no leader/i }).waitFor();
 });
 
+test("a short line is read when it is pasted, but not while it is typed", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
+  const field = page.getByLabel("Log lines", { exact: true });
+  await field.pressSequentially("a short line");
+  assert.equal(await field.inputValue(), "a short line");
+
+  await field.press("ControlOrMeta+a");
+  await field.press("ControlOrMeta+x");
+  await field.press("ControlOrMeta+v");
+  await page.locator("pre", { hasText: "a short line" }).waitFor();
+});
+
+test("an example that can't be loaded is reported as such", async (t) => {
+  const { page, person } = await meet(visit, t, "#your-cluster", { expectsProblems: true });
+  await page.route("**/outages/node-b.log", (route) => route.abort());
+  await person.button("Show an example").click();
+  await page.getByText("The example could not be loaded.").waitFor();
+});
+
 test("a pasted status gets the sentences of `advise`, and the way to install the program", async (t) => {
   const { page } = await meet(visit, t, "#your-cluster");
   const paste = page.getByLabel("Log lines", { exact: true });

@@ -22,7 +22,7 @@ use yew::prelude::*;
 use crate::browser::reader::{Task, use_reader};
 use crate::browser::{document, element, fetch, files, focus, folders};
 use crate::common::header::{Tab, places};
-use crate::state::{About, Notice, NoticeAction, use_dispatch};
+use crate::state::{About, Dispatch, Notice, NoticeAction, use_dispatch};
 use crate::widgets::progress::progress;
 use crate::yours::answer::{Answer, Answered};
 
@@ -82,6 +82,10 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             phase.set(Phase::Reading(files));
         })
     };
+    let example = {
+        let (open, dispatch) = (open.clone(), dispatch.clone());
+        Callback::from(move |_: MouseEvent| fetch_example(Vec::new(), open.clone(), dispatch.clone()))
+    };
     let finished = {
         let (phase, dispatch) = (phase.setter(), dispatch.clone());
         Callback::from(move |result| match result {
@@ -119,7 +123,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             </header>
             <main class="yours" id="yours" tabindex="-1">
                 { match &*phase {
-                    Phase::Start => start(&open),
+                    Phase::Start => start(&open, &example),
                     Phase::Reading(files) => html! { <ReadingLogs files={files.clone()} {finished} cancel={again} /> },
                     Phase::Unknown(lines) => html! {
                         <>
@@ -130,10 +134,10 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                                     <pre class="odd">{ lines.join("\n") }</pre>
                                 }
                             </section>
-                            { start(&open) }
+                            { start(&open, &example) }
                         </>
                     },
-                    Phase::Status(summary) => html! { <>{ status::view(&dispatch, summary) }{ start(&open) }</> },
+                    Phase::Status(summary) => html! { <>{ status::view(&dispatch, summary) }{ start(&open, &example) }</> },
                     Phase::Answer(given) => html! { <Answered answer={given.clone()} {onchange} {again} /> },
                 } }
                 if let Some(notice) = &props.notice {
@@ -174,7 +178,7 @@ fn length(time: Duration) -> String {
 }
 
 /// Asks for logs.
-fn start(open: &Callback<Vec<File>>) -> Html {
+fn start(open: &Callback<Vec<File>>, example: &Callback<MouseEvent>) -> Html {
     let choose = |field: &'static str| {
         Callback::from(move |_: MouseEvent| {
             if let Some(input) = element(field) {
@@ -191,16 +195,13 @@ fn start(open: &Callback<Vec<File>>) -> Html {
             }
         })
     };
-    let example = {
-        let open = open.clone();
-        Callback::from(move |_: MouseEvent| fetch_example(Vec::new(), open.clone()))
-    };
     let oninput = {
         let open = open.clone();
         Callback::from(move |event: InputEvent| {
             let text = event.target_unchecked_into::<web_sys::HtmlTextAreaElement>().value();
             // One typed letter is no log.
-            if text.contains('\n') || text.len() > 80 {
+            let is_complete = is_pasted(&event) || text.contains('\n') || text.len() > 80;
+            if is_complete && !text.trim().is_empty() {
                 open.emit(vec![files::of_text("pasted text", &text)]);
             }
         })
@@ -224,11 +225,20 @@ fn start(open: &Callback<Vec<File>>) -> Html {
     }
 }
 
+/// Whether a text was pasted or dropped into a field. The clipboard of a phone's keyboard types all its words at once.
+fn is_pasted(event: &InputEvent) -> bool {
+    let Some(event) = wasm_bindgen::JsCast::dyn_ref::<InputEvent>(event) else { return false };
+    event.input_type().starts_with("insertFrom") || event.data().is_some_and(|text| text.trim().contains(' '))
+}
+
 /// Fetches the logs of the example that follow the `fetched` ones, and opens all of them.
-fn fetch_example(fetched: Vec<File>, open: Callback<Vec<File>>) {
+fn fetch_example(fetched: Vec<File>, open: Callback<Vec<File>>, dispatch: Dispatch) {
     let Some(name) = EXAMPLE.get(fetched.len()) else { return open.emit(fetched) };
     fetch::text(&format!("outages/{name}"), move |text| {
-        let file = files::of_text(name, &text.unwrap_or_default());
-        fetch_example([&fetched[..], &[file]].concat(), open.clone());
+        let Some(text) = text else {
+            let failure = "The example could not be loaded. Check your connection, and try again.";
+            return dispatch.emit(NoticeAction::Complain(About::Address, failure.to_owned()).into());
+        };
+        fetch_example([&fetched[..], &[files::of_text(name, &text)]].concat(), open.clone(), dispatch.clone());
     });
 }
