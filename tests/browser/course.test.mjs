@@ -253,6 +253,33 @@ test("the result of the exam leads back to the lessons", async (t) => {
   await page.getByText("A lost vote", { exact: true }).waitFor();
 });
 
+test("on a phone, the exam says what it is, and its result asks before it deletes the answers", async (t) => {
+  const { page, person } = await meet(visit, t, "#lesson=16", { ...STILL, size: { width: 360, height: 640 } });
+  const hasAnswer = () => page.evaluate(() => localStorage.getItem("raftarium-course").includes("16-a-lost-vote!"));
+  await answers(page).getByText("Nobody can win").click();
+  assert.match(await page.locator(".bar .place").innerText(), /Exercise 6 of 12[^]*Exam: only your first answer counts/);
+  assert.equal(await page.locator(".course-parts > span").count(), 12);
+
+  await person.goTo("Learn");
+  await person.button("Result of the exam").click();
+  const linesOf = (text) =>
+    page.getByRole("dialog").getByText(text).evaluate((element) => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      return [...range.getClientRects()].map(({ top }) => Math.round(top));
+    });
+  assert.equal((await linesOf("✗ wrong")).length, 1);
+  assert.deepEqual(await linesOf("See the map"), await linesOf("Read the code of this Raft"));
+
+  await person.button("Delete my 1 answer…").dblclick();
+  await person.button("Keep my answers").click();
+  assert.ok(await hasAnswer());
+
+  await person.button("Delete my 1 answer…").click();
+  await person.button("Delete and start again").click();
+  await eventually("the answer is deleted", async () => !(await hasAnswer()));
+});
+
 /** Returns the size of the type that a thing has on the screen. */
 const type = (thing) =>
   thing.evaluate((element) => {

@@ -45,7 +45,7 @@ test("a file merges the work of two browsers, and loading it again changes nothi
   await school.visit("#practice=1.safe.1");
   await school.button(/^Who can win\? \d of 2 right/).waitFor();
   await school.visit(`${LECTURE}&part=end`);
-  await school.button("Delete my 1 answer").waitFor();
+  await school.button("Delete my 1 answer…").waitFor();
   await school.visit("#teach");
   await school.button("Switch to “<b>Home</b>” (0 parts)").click();
   await school.button("Switch to “School” (0 parts)").waitFor();

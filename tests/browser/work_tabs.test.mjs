@@ -115,7 +115,7 @@ test("the button that resets the exam appears only after the rows above it", asy
   });
 
   await tab.button("Result of the exam").click();
-  await tab.button("Start again").waitFor();
+  await tab.button("Delete my 1 answer…").waitFor();
 
   assert.equal(await tab.page.evaluate(() => globalThis.firstRows), 12);
 });
@@ -128,11 +128,13 @@ test("a tab that has missed all events neither undoes a reset nor erases new wor
   await stale.page.evaluate(() => (globalThis.isFrozen = true));
 
   await other.visit(`${LECTURE}&part=end`);
-  await other.button("Delete my 1 answer").click();
+  await other.button("Delete my 1 answer…").click();
+  await other.button("Delete and start again").click();
   await other.finishLesson("02-choosing-a-leader");
   await other.showMap();
   await other.button("Result of the exam").click();
-  await other.button("Start again").click();
+  await other.button("Delete my 1 answer…").click();
+  await other.button("Delete and start again").click();
   await eventually("the exam is reset", async () => !(await stale.stored())[COURSE].includes("16-a-lost-vote"));
 
   await stale.answerQuestion(`${LECTURE}&part=9`);

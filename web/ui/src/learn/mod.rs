@@ -1,6 +1,7 @@
 //! The place "Learn": lessons, attacks, practice and lectures, with the map that leads to them.
 
 pub(crate) mod attack;
+mod delete;
 pub(crate) mod lecture;
 pub(crate) mod lesson;
 pub(crate) mod map;

@@ -10,6 +10,7 @@ use crate::browser::focus;
 use crate::common::header::{Tab, places};
 use crate::common::share::{copy_start, present};
 use crate::facts::results::Sent;
+use crate::learn::delete::DeleteAnswers;
 use crate::state::learn::lecture::{Edit, LecturePosition, Part, Spot};
 use crate::state::learn::teaching::Teaching;
 use crate::state::{Dispatch, LectureAction, Notice, PanelAction, on, use_dispatch};
@@ -124,14 +125,8 @@ fn ending(dispatch: &Dispatch, seat: &LecturePosition, result: &Sent) -> Html {
 
 /// Returns the button with which the next student at this computer begins.
 fn forget(dispatch: &Dispatch, result: &Sent) -> Html {
-    let answers = count(result.answers.len() as u64, "answer", "answers");
-    html! {
-        if !result.answers.is_empty() {
-            <button type="button" class="button for-student" onclick={on(dispatch, LectureAction::ForgetAnswers)}>
-                { format!("Delete my {answers}") }
-            </button>
-        }
-    }
+    let ondelete = on(dispatch, LectureAction::ForgetAnswers);
+    html! { <DeleteAnswers answers={result.answers.len()} {ondelete} class="for-student" /> }
 }
 
 /// Returns the way past a part that can't open. The notice has the reason.

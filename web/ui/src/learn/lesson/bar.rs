@@ -6,7 +6,7 @@ use raftarium_sim::gallery::{Lesson, LessonKind};
 use yew::prelude::*;
 
 use crate::common::header::{Tab, places};
-use crate::common::questions::questions_button;
+use crate::common::questions::{ShownAnswer, questions_button};
 use crate::common::share::share;
 use crate::facts::path::Station;
 use crate::facts::progress::{EXAM, EXERCISES, LESSONS};
@@ -30,17 +30,17 @@ pub(crate) fn LessonBar(props: &Props) -> Html {
     };
     let task = if let Learning::Task { task, .. } = &*props.learning { task.lesson() } else { None };
     let story = lesson.filter(|lesson| lesson.course().is_none());
+    // The run of an answer is in the same place as the answer's page.
+    let tab = if use_context::<ShownAnswer>().flatten().is_some() { Tab::Lab } else { Tab::Learn };
     html! {
         <header class={classes!("bar", "lesson", "teaching", story.map(|_| "story"))}>
-            { places(&dispatch, Tab::Learn) }
+            { places(&dispatch, tab) }
             { for lesson.map(place) }
             if let Some(number) = task {
-                <p class="place">
-                    <span><span class="wide-only">{ format!("Task {number} of {LESSONS} · ") }</span><strong>{ "Try it yourself" }</strong></span>
-                </p>
+                <p class="place">{ parts::title(&format!("Task {number} of {LESSONS}"), "Try it yourself") }</p>
             }
             if let Some(lesson) = story {
-                <div class="wide-only">{ questions_button(&dispatch) }</div>
+                { questions_button(&dispatch) }
                 { drop_down("checks", "Checks", html! { "Checks" }, checks(&lesson.file)) }
             }
             if lesson.is_some() {
@@ -54,7 +54,10 @@ pub(crate) fn LessonBar(props: &Props) -> Html {
 
 fn line_of_parts(lesson: &LessonState) -> Html {
     let percent = if lesson.scene().is_deeper { 100 } else { (lesson.beat + 1) * 100 / lesson.visible_len().max(1) };
-    parts::line(Station::Lesson(lesson.number()), percent)
+    match lesson.number().checked_sub(EXAM) {
+        Some(before) => parts::line_of_exam(before as usize, percent),
+        None => parts::line(Station::Lesson(lesson.number()), percent),
+    }
 }
 
 fn place(lesson: &LessonState) -> Html {
@@ -71,7 +74,10 @@ fn place(lesson: &LessonState) -> Html {
     };
     html! {
         <p class="place">
-            <span><span class="wide-only">{ format!("{name} · ") }</span><strong>{ &lesson.file.title }</strong></span>
+            { parts::title(&name, &lesson.file.title) }
+            if lesson.number() >= EXAM {
+                <span class="exam-rule">{ "Exam: only your first answer counts" }</span>
+            }
             { step_count(lesson) }
         </p>
     }

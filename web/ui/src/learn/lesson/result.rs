@@ -7,11 +7,12 @@ use yew::prelude::*;
 
 use crate::browser::window;
 use crate::common::header::{to_build, to_code};
-use crate::common::library::files::list;
+use crate::common::library::files::use_list;
 use crate::common::library::shelf::Card;
 use crate::common::share::save_text;
 use crate::facts::progress::{EXAM, Progress};
 use crate::facts::results::Given;
+use crate::learn::delete::DeleteAnswers;
 use crate::learn::send::SendResult;
 use crate::state::{
     Dispatch, OpenAction, Page, PanelAction, PlaceAction, PracticeAction, Shelf, VisitorAction, Wanted, on,
@@ -29,16 +30,8 @@ pub(crate) struct Props {
 pub(crate) fn ExamResult(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let modal = use_modal(on(&dispatch, PanelAction::ShowResult(false)));
-    let exercises = use_state_eq(|| None::<Vec<Card>>);
-    {
-        let exercises = exercises.setter();
-        use_effect_with((), move |()| {
-            list(Shelf::Lessons, move |cards| {
-                let cards = cards.map(|cards| cards.cards).unwrap_or_default();
-                exercises.set(Some(cards.into_iter().filter(|card| card.group == 1).collect()));
-            });
-        });
-    }
+    let lessons = use_list(Shelf::Lessons);
+    let exercises = lessons.iter().flat_map(|lessons| &lessons.cards).filter(|card| card.group == 1);
     let open = |name: String| {
         let (dispatch, modal) = (dispatch.clone(), modal.clone());
         Callback::from(move |_: MouseEvent| {
@@ -48,11 +41,10 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
             dispatch.emit(OpenAction::Want(Wanted::new(Shelf::Lessons, name.clone())).into());
         })
     };
-    let answers: Vec<(&Card, Option<bool>)> =
-        exercises.iter().flatten().map(|card| (card, props.progress.answer(&card.name))).collect();
+    let answers: Vec<(&Card, Option<bool>)> = exercises.map(|card| (card, props.progress.answer(&card.name))).collect();
     let with = |is: Option<bool>| answers.iter().copied().filter(move |(_, answer)| *answer == is);
     let right = with(Some(true)).count();
-    let score = format!("{right} of {} right", answers.len());
+    let score = (!answers.is_empty()).then(|| format!(": {right} of {} right", answers.len()));
     // Wrong answers come first, and then the missing ones.
     let sorted: Vec<_> = with(Some(false)).chain(with(None)).chain(with(Some(true))).collect();
     let rows = sorted.iter().map(|&(card, answer)| {
@@ -108,16 +100,18 @@ pub(crate) fn ExamResult(props: &Props) -> Html {
     html! {
         <dialog ref={modal.node.clone()} class="help result" aria-labelledby="result-title" onclick={modal.beside()}>
             <div class="head">
-                <h2 id="result-title">{ "Raft exam: " }{ score }</h2>
+                <h2 id="result-title">{ "Raft exam" }{ score }</h2>
                 { modal.close_button() }
             </div>
             <table>{ for rows }</table>
             // The rows arrive later, and would push these buttons away from under the pointer.
-            if exercises.is_some() {
+            if let Err(why) = &*lessons {
+                <p role="alert">{ why }</p>
+            } else if !answers.is_empty() {
                 <div onclick={leave}>{ onward(&dispatch) }</div>
-                <SendResult answers={given} asked={answers.len()} />
+                <SendResult answers={given.clone()} asked={answers.len()} />
                 <div class="actions">
-                    <button type="button" class="button" onclick={again}>{ "Start again" }</button>
+                    <DeleteAnswers answers={given.len()} ondelete={again} />
                     <button type="button" class="button" onclick={save}>{ "Save as JSON" }</button>
                     <button type="button" class="button" onclick={print}>{ "Print" }</button>
                     { to_build(Some(if next.is_some() { "button" } else { "button primary" }), "Build your own Raft") }
