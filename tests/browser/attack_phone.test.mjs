@@ -7,7 +7,7 @@ import { unreadable } from "./attack_layout.mjs";
 import { hidden } from "./fit.mjs";
 import { sharedVisit } from "./harness.mjs";
 import { resize } from "./layout.mjs";
-import { meet } from "./person.mjs";
+import { go, meet } from "./person.mjs";
 
 const visit = await sharedVisit({ reducedMotion: "reduce", hasTouch: true });
 
@@ -36,4 +36,20 @@ test("the choice of servers closes in an attack that lacks its tool", async (t) 
   await page.evaluate(() => (location.hash = "#attack=6"));
   await page.getByText("Attack 6 of 10").waitFor({ state: "attached" });
   await choice.waitFor({ state: "detached" });
+});
+
+test("a low phone shows all buttons of each attack, and all answers of each exercise", async (t) => {
+  const { page } = await meet(visit, t, "#attack=1", { size: SMALLEST });
+  const stations = (count, station) => Array.from({ length: count }, (_, before) => station(before + 1));
+  const attacks = stations(10, (number) => [`#attack=${number}`, `Attack ${number} `]);
+  const exercises = stations(12, (number) => [`#lesson=${number + 10}`, `Exercise ${number} `]);
+
+  const cut = [];
+  for (const [address, place] of [...attacks, ...exercises]) {
+    await go(page, address);
+    await page.locator(".bar .place", { hasText: place }).waitFor();
+    while ((await page.locator(".tray .button").count()) === 0) await page.keyboard.press("ArrowRight");
+    if (await page.locator(".tray").evaluate((tray) => tray.scrollHeight > tray.clientHeight + 1)) cut.push(address);
+  }
+  assert.deepEqual(cut, []);
 });
