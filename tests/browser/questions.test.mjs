@@ -127,6 +127,44 @@ test("on a phone, a long answer opens at its beginning", async (t) => {
   assert.ok(y >= 0, `the answer begins at ${y} px`);
 });
 
+test("on a phone, a run begins with its buttons in sight, and leads back to the figure and to the questions", async (t) => {
+  const { page, person } = await meet(visit, t, "#question=lease", { size: { width: 390, height: 664 } });
+  await person.button("Watch it run").click();
+  await page.locator(".player").waitFor();
+
+  const { y, height } = await page.getByRole("group", { name: "Steps" }).boundingBox();
+  assert.ok(y + height <= 665, `the step bar ends at ${y + height} px`);
+  await person.button("Place: Lab").waitFor();
+  await person.button("Questions").waitFor();
+
+  // An unfolded answer scrolls with the page, and leaves the run its height.
+  await answer(page).getByRole("heading").click();
+  await answer(page).getByText(named("lease").answer).waitFor();
+  await eventually("the run fits its box", () => page.locator("main").evaluate((main) => main.scrollHeight <= main.clientHeight + 1));
+
+  await person.button("Show the figure").click();
+  await page.getByRole("figure").waitFor();
+});
+
+test("a double click on Next stops at the last picture of an answer", async (t) => {
+  const { page, person } = await meet(visit, t, "#question=save-vote");
+  await person.button("Next").click();
+
+  const lessons = [];
+  page.on("request", (request) => request.url().includes("/lessons/") && lessons.push(request.url()));
+  await person.button("Next").dblclick();
+  await person.button("Back").click();
+  assert.deepEqual(lessons, []);
+  await answer(page).locator("[aria-current=step]", { hasText: "forgot its vote for S1" }).waitFor();
+});
+
+test("an answer says that its figure could not be loaded", async (t) => {
+  const { page, person } = await meet(visit, t, "#questions", { expectsProblems: true });
+  await page.route("**/figures.json", (route) => route.abort());
+  await library(page).getByRole("option").first().click();
+  await person.reported("The figure of this answer could not be loaded.");
+});
+
 test("a post gets the same ten suggestions in the lab, in the search and on the whiteboard", async (t) => {
   const { page, person } = await meet(visit, t);
   const board = new Whiteboard(page);
@@ -149,7 +187,9 @@ test("a post gets the same ten suggestions in the lab, in the search and on the 
   await page.keyboard.press("Escape");
 
   await person.button("Questions").click();
-  assert.equal(await person.choice("Search").inputValue(), "");
+  assert.match(await person.choice("Search").inputValue(), /^Can a network partition/, "the search is kept");
+  await page.keyboard.type("x");
+  assert.equal(await person.choice("Search").inputValue(), "x", "typing begins a new search");
   await person.button("Change a rule on an empty board").click();
   await board.logs.fill(POST);
   assert.deepEqual(await suggested("region"), ten);

@@ -82,6 +82,11 @@ pub(crate) fn prefers_reduced_motion() -> bool {
     matches(REDUCED_MOTION)
 }
 
+/// Whether the window is as narrow or as low as a phone. The style sheets use the same limits.
+pub(crate) fn is_small_window() -> bool {
+    matches("(max-width: 759px), (max-height: 520px)")
+}
+
 pub(crate) const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 
 fn matches(query: &str) -> bool {

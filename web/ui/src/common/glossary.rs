@@ -96,8 +96,9 @@ pub(super) fn DefinedTerm(props: &Props) -> Html {
 
     // A closed popover is empty, so that translators and the clipboard get the sentence without the definition.
     let shown = if *is_open { found } else { None };
+    let setter = is_open.setter();
     let ontoggle = Callback::from(move |event: Event| {
-        is_open.set(event.target_unchecked_into::<Element>().matches(":popover-open").unwrap_or(false));
+        setter.set(event.target_unchecked_into::<Element>().matches(":popover-open").unwrap_or(false));
     });
 
     html! {
@@ -109,6 +110,8 @@ pub(super) fn DefinedTerm(props: &Props) -> Html {
             <span id={String::clone(&id)} popover="auto" role="note" {ontoggle}>
                 if let Some(shown) = shown {
                     <dfn>{ &shown.name }</dfn>{ " " }{ &shown.definition }
+                } else if *is_open {
+                    { "The definitions have not been loaded. Check your connection." }
                 }
             </span>
         </span>

@@ -1,11 +1,15 @@
 //! The dialog of the library, with a tab each for the questions, the lessons and the attacks.
 
+use std::cell::RefCell;
+
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::files::use_list;
 use super::listing::{Listing, Row, Section};
 use super::search::{GLOSSARY, Index};
-use crate::browser::element;
+use crate::browser::{document, element};
 use crate::common::glossary::use_glossary;
 use crate::common::questions::{open_empty_board, use_questions};
 use crate::state::{Action, BoardAction, Dispatch, OpenAction, PanelAction, Shelf, Wanted, latest, on, use_dispatch};
@@ -22,6 +26,11 @@ const WORDS: Words =
 /// The ranking ignores shorter words, so the tab keeps its whole list until the text has this length.
 const SHORTEST_SEARCH: usize = 3;
 
+thread_local! {
+    /// The tab and the text with which the library was closed. People return to try the next result.
+    static LAST_SEARCH: RefCell<Option<(Shelf, String)>> = const { RefCell::new(None) };
+}
+
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) shelf: Shelf,
@@ -32,7 +41,7 @@ pub(crate) struct Props {
 pub(crate) fn Library(&Props { shelf }: &Props) -> Html {
     let dispatch = use_dispatch();
     let modal = use_modal(on(&dispatch, PanelAction::ShowLibrary(None)));
-    let finder = use_finder("story", latest().panels.pasted_question.as_deref().unwrap_or_default());
+    let finder = use_search(shelf);
     let listing = use_listing(shelf, finder.text());
     {
         let finder = finder.clone();
@@ -77,6 +86,23 @@ pub(crate) fn Library(&Props { shelf }: &Props) -> Html {
             }
         </dialog>
     }
+}
+
+/// Returns the search field. It begins with a pasted question, or else with the last text of this tab.
+#[hook]
+fn use_search(shelf: Shelf) -> Finder {
+    let pasted = latest().panels.pasted_question.as_deref().map(str::to_owned);
+    let last = LAST_SEARCH.with_borrow(Clone::clone).filter(|(tab, _)| *tab == shelf).map(|(_, text)| text);
+    let finder = use_finder("story", &pasted.or(last).unwrap_or_default());
+    use_effect_with((shelf, finder.text().to_owned()), |search| LAST_SEARCH.set(Some(search.clone())));
+
+    // The text is selected, so that typing begins a new search.
+    use_effect_with((), |()| {
+        if let Some(field) = document().active_element().and_then(|active| active.dyn_into::<HtmlInputElement>().ok()) {
+            field.select();
+        }
+    });
+    finder
 }
 
 /// Returns the content of a tab for the text in the search field.

@@ -10,7 +10,7 @@ use super::listing::{Listing, Row, Section};
 use super::shelf::Cards;
 use crate::common::questions::SIMILAR;
 use crate::facts::glossary::Glossary;
-use crate::facts::questions::{Questions, Ranking, SUGGESTIONS, Texts};
+use crate::facts::questions::{Questions, Ranking, SUGGESTIONS, Texts, subject};
 use crate::state::Shelf;
 
 /// The heading of the terms.
@@ -92,19 +92,34 @@ impl Index {
     }
 
     /// Returns the closest rows of each kind. The kind of the open tab comes first.
+    ///
+    /// A text such as "What is a term?" gets only that definition from the glossary. In the tab of the questions, the
+    /// definition comes first, unless the closest question asks the same.
     pub(super) fn search(&self, text: &str, tab: Shelf) -> Listing {
         let order = self.ranking.order(text);
         if order.is_empty() {
             return Listing::empty(NOTHING);
         }
 
+        let found = |kind: Kind| {
+            let rows = order.iter().map(|&position| &self.rows[position]);
+            rows.filter(move |(other, _)| *other == kind).map(|(_, row)| row)
+        };
+        let asked = subject(text);
+        let is_asked = |row: &Row| subject(&row.title) == asked;
+        let is_defined = found(Kind::Term).any(is_asked);
+
+        let first = match Kind::of_tab(tab) {
+            Kind::Question if is_defined && !found(Kind::Question).next().is_some_and(is_asked) => Kind::Term,
+            kind => kind,
+        };
         let mut kinds = Kind::ALL;
-        kinds.order_by_key(|kind| *kind != Kind::of_tab(tab));
+        kinds.order_by_key(|kind| (*kind != first, *kind != Kind::of_tab(tab)));
 
         let mut sections = Vec::new();
         for kind in kinds {
-            let found = order.iter().map(|&position| &self.rows[position]).filter(|(other, _)| *other == kind);
-            let rows: Vec<Row> = found.take(kind.most()).map(|(_, row)| row.clone()).collect();
+            let fitting = found(kind).filter(|row| kind != Kind::Term || !is_defined || is_asked(row));
+            let rows: Vec<Row> = fitting.take(kind.most()).cloned().collect();
             if !rows.is_empty() {
                 sections.push(Section { title: kind.heading().to_owned(), rows });
             }
@@ -160,9 +175,23 @@ mod tests {
     fn the_results_of_the_open_tab_come_first() {
         let index = index();
         for tab in TABS {
-            assert_eq!(index.search("leader", tab).rows().next().map(|row| row.wanted.shelf), Some(tab));
+            assert_eq!(index.search("leader log", tab).rows().next().map(|row| row.wanted.shelf), Some(tab));
             assert_eq!(index.search("zebra", tab).remark, NOTHING);
         }
+    }
+
+    #[test]
+    fn a_text_that_asks_for_a_term_gets_its_definition_first() {
+        let index = index();
+        for term in fixture::glossary().terms.values() {
+            for pattern in ["{}", "what is a {}", "What does {} mean?", "define {} in Raft"] {
+                let text = pattern.replace("{}", &term.name);
+                let listing = index.search(&text, Shelf::Questions);
+                let first = listing.rows().next().map(|row| subject(&row.title));
+                assert_eq!(first, Some(subject(&term.name)), "{text}");
+            }
+        }
+        assert_eq!(index.search("what is a term", Shelf::Questions).sections[0].rows[0].title, "term");
     }
 
     #[test]

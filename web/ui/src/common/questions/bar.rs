@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::copy::CopyWithLink;
 use crate::browser::focus::recover;
-use crate::browser::window;
+use crate::browser::{is_small_window, window};
 use crate::state::learn::questions::Answered;
-use crate::state::{Dispatch, OpenAction, on, use_dispatch};
+use crate::state::{Dispatch, OpenAction, Shelf, Wanted, on, use_dispatch};
 
 const ANSWER: &str = "answer-bar";
 
@@ -16,10 +17,18 @@ const ANSWER: &str = "answer-bar";
 pub(crate) type ShownAnswer = Option<Rc<Answered>>;
 
 /// The question, its answer and its runs. The bar is absent unless the displayed run has come from an entry.
+///
+/// A small window has no room for both the answer and the run, so the answer begins folded there.
 #[component]
 pub(crate) fn AnswerBar() -> Html {
     let dispatch = use_dispatch();
     let shown = use_context::<ShownAnswer>().flatten();
+
+    let is_open = use_state_eq(|| !is_small_window());
+    let ontoggle = {
+        let is_open = is_open.setter();
+        move |event: Event| is_open.set(event.target_unchecked_into::<Element>().has_attribute("open"))
+    };
 
     // The link to a run can be far down on the page of its answer.
     use_effect_with(shown.as_ref().map(|answered| answered.entry.id.clone()), |id| {
@@ -34,9 +43,12 @@ pub(crate) fn AnswerBar() -> Html {
     let entry = &answered.entry;
     let runs = answered.offered_runs();
     let moment = if answered.step == 0 { "At the start".to_owned() } else { format!("At step {}", answered.step) };
+    let class = classes!("answer-bar", is_open.then_some("unfolded"));
+    let to_page = on(&dispatch, OpenAction::Want(Wanted::new(Shelf::Questions, &entry.id)));
     html! {
-        <section key={entry.id.clone()} id={ANSWER} tabindex="-1" class="answer-bar" aria-label="Question and answer">
-            <details open=true>
+        <section key={entry.id.clone()} id={ANSWER} tabindex="-1" {class} aria-label="Question and answer">
+            <button type="button" class="ask-why to-figure" onclick={to_page}>{ "Show the figure" }</button>
+            <details open={*is_open} {ontoggle}>
                 <summary><h2>{ &entry.question }</h2></summary>
                 <p class="short-answer">
                     { &entry.answer }{ " " }

@@ -96,15 +96,18 @@ pub(super) async fn load(
     Ok(OpenAction::OpenQuestion(Rc::new(answered), loaded))
 }
 
-/// Returns the figure of an entry. `None` if it has none, or if the figures can't be loaded. The answer needs no figure.
-async fn figure(id: &str, read_file: impl AsyncFn(&str) -> Option<String>) -> Option<Figure> {
+/// Returns the figure of an entry. `None` if it has none. After a failure, the next call tries again.
+async fn figure(id: &str, read_file: impl AsyncFn(&str) -> Option<String>) -> Result<Option<Figure>, &'static str> {
+    const NO_FIGURE: &str =
+        "The figure of this answer could not be loaded. Check your connection, and reload the page.";
+
     if FETCHED_FIGURES.with_borrow(Option::is_none) {
-        let text = read_file(FIGURES).await?;
-        FETCHED_FIGURES.set(serde_json::from_str(&text).ok());
+        let figures = read_file(FIGURES).await.and_then(|text| serde_json::from_str(&text).ok());
+        FETCHED_FIGURES.set(Some(figures.ok_or(NO_FIGURE)?));
     }
 
-    FETCHED_FIGURES.with_borrow(|figures| {
+    Ok(FETCHED_FIGURES.with_borrow(|figures| {
         let figure = figures.as_ref()?.get(id)?;
         Some(Figure { html: figure["html"].as_str()?.to_owned(), pictures: figure["pictures"].as_u64()? as usize })
-    })
+    }))
 }

@@ -39,13 +39,14 @@ fn Answer(Props { answer, notice }: &Props) -> Html {
         window().scroll_to_with_x_and_y(0.0, 0.0);
     });
 
-    let pictures = answer.figure.as_ref().map_or(0, |figure| figure.pictures);
+    let figure = answer.figure.as_ref().ok().and_then(Option::as_ref);
+    let pictures = figure.map_or(0, |figure| figure.pictures);
     let current = use_state_eq(|| 0_usize);
     use_current_picture(*current);
     use_step_keys(&current, pictures);
 
     // The figure comes with the page, and the simulator has escaped its texts.
-    let figure = answer.figure.as_ref().map(|figure| Html::from_html_unchecked(figure.html.clone().into()));
+    let figure = figure.map(|figure| Html::from_html_unchecked(figure.html.clone().into()));
     let shown_run = entry.figure.map_or(0, |number| number - 1);
     html! {
         <>
@@ -64,6 +65,8 @@ fn Answer(Props { answer, notice }: &Props) -> Html {
                     </p>
                     if let Some(figure) = figure {
                         <figure id={FIGURE} class="strip-figure">{ figure }</figure>
+                    } else if let Err(why) = answer.figure {
+                        <p class="problem" role="alert">{ why }</p>
                     }
                 </section>
                 <div class="further">
@@ -76,21 +79,24 @@ fn Answer(Props { answer, notice }: &Props) -> Html {
     }
 }
 
-/// Returns the bar that moves through the pictures. After the last picture, its main button leads to the lesson.
+/// Returns the bar that moves through the pictures. At the last picture, it also leads to the lesson.
+///
+/// That button doesn't take the place of Next, where the second half of a double tap would leave the answer.
 fn step_bar(dispatch: &Dispatch, entry: &Entry, current: &UseStateHandle<usize>, pictures: usize) -> StepBar {
     let go_to = |picture: usize| {
         let current = current.setter();
         Callback::from(move |_| current.set(picture))
     };
 
-    let next = if **current + 1 < pictures {
-        StepButton::next(Some(go_to(**current + 1)))
-    } else {
-        StepButton::next(Some(on(dispatch, open(lesson(entry))))).labelled(&lesson_name(entry))
-    };
+    let has_next = **current + 1 < pictures;
+    let to_lesson = (!has_next).then(|| {
+        let onclick = on(dispatch, open(lesson(entry)));
+        html! { <button key="lesson" type="button" class="button primary" {onclick}>{ lesson_name(entry) }</button> }
+    });
     StepBar {
         position: (pictures > 1).then(|| Position::new(**current + 1, pictures)),
-        next: Some(next),
+        extras: Vec::from_iter(to_lesson),
+        next: Some(StepButton::next(has_next.then(|| go_to(**current + 1)))),
         ..StepBar::new(StepButton::back(current.checked_sub(1).map(go_to)))
     }
 }

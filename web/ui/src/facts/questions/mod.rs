@@ -11,6 +11,7 @@ mod tests;
 use raftarium_sim::questions::{Entry, Group};
 
 pub(crate) use self::ranking::{Ranking, Texts};
+pub(crate) use self::terms::subject;
 
 /// The number of entries that a search suggests.
 pub(crate) const SUGGESTIONS: usize = 10;

@@ -40,6 +40,9 @@ const SYNONYMS: [(&str, &str); 24] = [
     ("8", "eight"),
 ];
 
+/// Words that ask for a definition, beside those among the stop words.
+const DEFINING_WORDS: &str = "define defined definition exactly mean meaning means meant";
+
 /// The shortest stem. Without a limit, "ring" and "red" would both become "r".
 const STEM_MIN: usize = 3;
 
@@ -69,6 +72,14 @@ impl Terms {
         }
         terms
     }
+}
+
+/// Returns all stems of a text as one word. "What does term mean?", "define terms" and "term" have the same subject.
+pub(crate) fn subject(text: &str) -> String {
+    let words = split_words(text);
+    let telling =
+        words.split_whitespace().filter(|word| !is_among(STOP_WORDS, word) && !is_among(DEFINING_WORDS, word));
+    telling.map(|word| stem(usual_word(word))).collect()
 }
 
 /// Returns the words in lower case, with spaces between them. `commitIndex` is two words, and a link is none.

@@ -36,7 +36,8 @@ impl QuestionLink {
 #[derive(Debug, PartialEq)]
 pub(crate) struct AnswerPage {
     pub(crate) entry: Entry,
-    pub(crate) figure: Option<Figure>,
+    /// An error is a sentence. The answer is useful without its figure, so its page opens anyway.
+    pub(crate) figure: Result<Option<Figure>, &'static str>,
     pub(crate) related: Vec<Entry>,
 }
 
