@@ -50,10 +50,19 @@
     if (button) Object.assign(button, { className: "offered", textContent: translation?.dataset.offer });
   };
 
+  /** The last screen has the address of the beginning. After a reload, the program returns to that screen. */
+  const reloadedScreen = () => {
+    try {
+      return history.state === null ? null : sessionStorage.getItem("raftarium-tour-screen");
+    } catch {
+      return null;
+    }
+  };
+
   /** Returns the language in the address, and the generated screen for that address if there is such a screen. */
   const addressed = () => {
     const link = new URLSearchParams(location.hash.slice(1));
-    const [language, name] = [link.get("lang"), link.get("screen")];
+    const [language, name] = [link.get("lang"), link.get("screen") ?? reloadedScreen()];
     const template = language ? templateFor(language) : templates[0];
     const screens = /^#tour(&|$)/.test(location.hash) ? [...(template?.content.children ?? [])] : [];
     return { language, screen: screens.find((screen) => !name || screen.getAttribute("data-screen") === name) };

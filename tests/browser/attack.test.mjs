@@ -190,7 +190,7 @@ test("the first moves of newcomers win or teach, and the next visit continues", 
   await person.button("Skip ahead").click();
   await panel(page).getByText("has taken the place of x=2").waitFor();
   await page.goto(`${visit.url}?again`);
-  await page.getByRole("banner").getByText("Are two votes enough?").waitFor();
+  await page.getByRole("banner").getByText("One server is not enough").waitFor();
 });
 
 test("a link shows an attack, and asks for a better one", async (t) => {

@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { sharedVisit } from "./harness.mjs";
 import { meet } from "./person.mjs";
+import { openWith } from "./released_samples.mjs";
 
 const visit = await sharedVisit({ reducedMotion: "reduce" });
 
@@ -56,4 +57,27 @@ test("the map leads to an attack and to the library by keyboard", async (t) => {
 
   await page.getByRole("button", { name: /^Attack 4:/ }).press("Enter");
   await page.waitForURL(/#attack=04/);
+});
+
+test("the map says that the course is finished, although attacks and tasks were skipped", async (t) => {
+  const lessons = Array.from({ length: 22 }, (_, index) => `${index + 1}-a ${index + 1}-a+`);
+  const { page } = await openWith(visit, t, { "raftarium-course": ["tour 01-b=1 task-1", ...lessons].join(" ") }, "#learn");
+  const card = page.getByRole("region", { name: "Next for you" });
+  await card.getByText("You have finished the course").waitFor();
+  assert.equal(await card.getByRole("button").textContent(), "Practise");
+
+  assert.equal(await page.locator(".path > li:not(.finished)").count(), 0);
+  await page.getByRole("button", { name: /^Task 1:.*done$/ }).waitFor();
+  await page.getByRole("button", { name: /^Task 2:.*skipped$/ }).waitFor();
+});
+
+test("a new visit returns to the open task, and not to its run in the lab", async (t) => {
+  const { page, person } = await openWith(visit, t, { "raftarium-course": "03-copying-the-log" }, "#learn");
+  await page.getByRole("button", { name: /^Task 3:/ }).click();
+  await person.server("S2").click();
+
+  await page.goto(`${visit.url}?again`);
+  await person.button("Skip the task").waitFor();
+  await person.goTo("Learn");
+  await person.button("Continue with task 3").waitFor();
 });

@@ -50,7 +50,7 @@ test("the address of a first visit plays the same run, and the addresses after i
 
 test("a link to a step of each lesson opens that step", async (t) => {
   const { page, person } = await meet(visit, t, "#learn");
-  for (const step of sample("496930bf/course.json")) {
+  for (const step of [...sample("496930bf/course.json"), ...sample("c65c9103/course.json")]) {
     await go(page, step.link);
     await shows(person, step, step.link);
   }
@@ -64,8 +64,26 @@ test("a student who stopped in a lesson continues at the same step", async (t) =
   assert.deepEqual(problems, []);
 });
 
-test("a tab keeps the run and the progress of the task of each lesson", async (t) => {
-  const { entries, storage } = sample("496930bf/tasks.json");
+test("a student of 0.1.6 keeps the step and the solved task, and a tab keeps skipping the recap", async (t) => {
+  const step = sample("c65c9103/course.json").find(({ link }) => link.startsWith("#lesson=04"));
+  const { page, person, problems } = await openWith(visit, t, { "raftarium-course": step.saved }, "");
+  await shows(person, step, step.saved);
+
+  await page.evaluate((recap) => sessionStorage.setItem("raftarium-recap", recap), step.recap);
+  await page.reload();
+  await page.getByRole("img", { name: step.position }).first().waitFor();
+
+  await person.goTo("Learn");
+  await page.getByRole("button", { name: /^Task 1:.*done$/ }).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+for (const commit of ["496930bf", "c65c9103"]) {
+  test(`a tab of ${commit} keeps the run and the progress of each task`, (t) => opensTasks(t, sample(`${commit}/tasks.json`)));
+}
+
+/** Opens a tab with the history and the session storage of a sample, and goes back through its tasks. */
+async function opensTasks(t, { entries, storage }) {
   const { page, person } = await meet(visit, t, "#learn");
   await page.evaluate((tab) => {
     Object.assign(sessionStorage, tab.storage);
@@ -81,7 +99,7 @@ test("a tab keeps the run and the progress of the task of each lesson", async (t
     assert.match(await page.getByRole("region", { name: "Task" }).ariaSnapshot(), progress, `lesson ${task.lesson}`);
     await page.evaluate(() => history.back());
   }
-});
+}
 
 /**
  * Opens the address of an attack, and goes on until its servers are as they were at the damage. An attack shows only a part of each

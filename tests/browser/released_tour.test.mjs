@@ -11,11 +11,12 @@ import { openWith, sample, text } from "./released_samples.mjs";
 
 /**
  * `screens` has each screen of a release in reading order, with its `link` and the `saved` progress of a reader who stops there.
- * A saved place is a number, so a new or removed screen shifts all later places. Each of the `stops` costs a load of the page.
+ * These places are numbers, so a new or removed screen shifts all later places. Each of the `stops` costs a load of the page.
  */
 const TOURS = {
   "0.1.4": { screens: sample("2d3de3e0/tour.json"), stops: ["timeout", "holders", "step-down"] },
   "0.1.5": { screens: sample("496930bf/tour.json"), stops: ["copies", "your-leader", "refusal", "your-faults"] },
+  "0.1.6": { screens: sample("c65c9103/tour.json"), stops: ["tie", "partitions"] },
 };
 
 /** A screen that was removed or renamed has the screen that its readers get instead. */

@@ -224,6 +224,17 @@ test("the copied link opens the beginning in the reader's language", async (t) =
   await page.locator('html[lang="zh-Hans"]').waitFor();
 });
 
+test("a reload stays on the last screen, whose address opens the beginning for everybody else", async (t) => {
+  const { page } = await meet(visit, t, "#tour&screen=rules&lang=zh-Hans", STILL);
+  await page.waitForURL(/#tour&lang=zh-Hans$/);
+  await page.reload();
+  await reach(page, "rules");
+  await page.getByRole("status", { name: chinese.page.announcements, exact: true }).waitFor({ state: "attached" });
+
+  await page.goto(`${visit.url}?again#tour&lang=zh-Hans`);
+  await reach(page, "welcome");
+});
+
 test("axe finds no fault in a move, a prediction, a challenge or the ending", async (t) => {
   const schemes = { leader: "light", "two-leaders": "dark", "your-faults": "light", rules: "dark" };
   for (const [screen, colorScheme] of Object.entries(schemes)) {

@@ -105,6 +105,14 @@ test("a file keeps both sides of each conflict, only once", async () => {
   assert.deepEqual(valuesOf(here.store, "raftarium-lecture-draft:"), ["draft there"]);
 });
 
+test("a loaded file leaves one place in the course, and adds its chapters of the tour", async () => {
+  const [here, there] = ["@tour/screen=log&lang=zh-Hans tour-welcome", ">task-3 tour-crashes"].map((text) =>
+    browser({ [COURSE]: text }),
+  );
+  await transfer(there, here);
+  assert.equal(here.store.read(COURSE), "@tour/screen=log&lang=zh-Hans tour-welcome tour-crashes");
+});
+
 /** Changes the code, the draft and the place in the course. */
 function work({ store }, name) {
   store.replace(CODE, `code ${name}`);

@@ -5,6 +5,7 @@
 
 import { keepFirstAnswer } from "./common.js";
 
+/** All forms of the place are one fact, such as `>task-3` and `@tour/screen=log&lang=zh-Hans`. */
 const PLACE = /^[@>]/;
 const ANSWER_TEXT = /^:([^:]*):/;
 const ANSWER = /^(.*)[+!]$/;

@@ -12,12 +12,14 @@ use yew::prelude::*;
 
 use crate::common::library::shelf::Cards;
 use crate::facts::glossary::Glossary;
+use crate::facts::progress::number_of;
 use crate::facts::questions::Questions;
 use crate::learn::attack;
 
 use crate::state::address::{self, Address, Asked};
+use crate::state::learn::attack::OpenedLevel;
 use crate::state::learn::tour::{self, LESSON, PLAN};
-use crate::state::{Action, Dispatch, OpenAction, PlaybackAction, RunAction, Shelf, State, Wanted, set_latest};
+use crate::state::{Action, Dispatch, OpenAction, Opened, PlaybackAction, RunAction, Shelf, State, Wanted, set_latest};
 
 /// Returns a new run with this many servers and the default seed.
 pub(crate) fn timeline(servers: u32) -> Timeline {
@@ -136,6 +138,23 @@ pub(crate) fn open_tour(wanted: &Wanted) -> Action {
     let languages: Vec<_> = tour::languages_in(&plan).expect("a plan").iter().map(|tag| tour_file(tag)).collect();
     let lesson = tour::open(&plan, &tour_file(LESSON), &languages, wanted).expect("a valid tour");
     OpenAction::OpenTour(Box::new(lesson)).into()
+}
+
+/// Returns the page when the tour, the attack or the lesson that it has asked for has arrived.
+pub(crate) fn fetched(state: Rc<State>) -> Rc<State> {
+    let Some(wanted) = state.opening.wanted.clone() else { return state };
+    if wanted.is_tour() {
+        return after(state, [open_tour(&wanted)]);
+    }
+
+    let files = files(wanted.shelf);
+    let position = files.iter().position(|(name, _)| number_of(name) == number_of(&wanted.name)).expect("a file");
+    let (name, text) = &files[position.saturating_add_signed(wanted.beside)];
+    let action = match wanted.shelf {
+        Shelf::Attacks => OpenAction::OpenLevel(Box::new(OpenedLevel::read(text, name.clone(), &wanted).expect(name))),
+        _ => OpenAction::OpenLesson(Box::new(Opened::of_file(&wanted, name, text).expect(name))),
+    };
+    after(state, [action.into()])
 }
 
 /// Returns the page at a link to the tour.

@@ -15,6 +15,8 @@ const GATHER_MS: u32 = 800;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) news: Rc<News>,
+    /// The accessible name, in the reader's language.
+    pub(crate) label: AttrValue,
 }
 
 #[derive(Default)]
@@ -42,7 +44,7 @@ pub(crate) fn Announcer(props: &Props) -> Html {
     let (times, words) = &*said;
     // Each announcement is a new element, so that screen readers also read a repeated text.
     html! {
-        <div class="unseen" role="status" aria-live="polite" aria-label="Announcements"><p key={*times}>{ words }</p></div>
+        <div class="unseen" role="status" aria-live="polite" aria-label={&props.label}><p key={*times}>{ words }</p></div>
     }
 }
 

@@ -104,6 +104,7 @@ pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
     let learning = state.place.learning();
     let moment = if learning.is_some() || state.playback.playing { None } else { state.time_of_link() };
     let viewpoint = use_memo((state.panel_version, moment), |_| state.viewpoint(moment));
+    let news_label = state.place.tour().map_or("Announcements", |tour| tour.language().page("announcements"));
 
     html! {
         <ContextProvider<ShownAnswer> context={Answered::shown_in(state).cloned()}>
@@ -117,6 +118,7 @@ pub(crate) fn Page(PageProps { state }: &PageProps) -> Html {
                 settings={Settings::of(&state.playback, &state.panels)}
                 progress={state.visitor.progress_to_save()}
                 news={Rc::clone(&state.news)}
+                news_label={news_label.to_owned()}
             />
             <Light
                 pointed={state.panels.pointed}
@@ -214,6 +216,7 @@ struct UnseenProps {
     settings: Settings,
     progress: Option<Rc<Progress>>,
     news: Rc<News>,
+    news_label: AttrValue,
 }
 
 /// The invisible parts of the page, such as keyboard shortcuts and saved settings.
@@ -228,7 +231,7 @@ fn Unseen(props: &UnseenProps) -> Html {
     use_wanted(&props.wanted, &dispatch);
     use_remember(props.settings, &props.progress);
     use_ease(&dispatch);
-    html! { <Announcer news={Rc::clone(&props.news)} /> }
+    html! { <Announcer news={Rc::clone(&props.news)} label={&props.news_label} /> }
 }
 
 /// Moves the focus to the cluster. The address does not change, because it contains the run.

@@ -21,7 +21,7 @@ pub(crate) fn last_visit(mut state: State) -> State {
         Settings::read(&text).apply(&mut state.playback, &mut state.panels);
     }
 
-    let is_free = location::text().len() <= 1 && state.opening.wanted.is_none();
+    let is_free = location::text().len() <= 1 && !state.place.is_learn();
     if let Some(link) = storage::get(LAST).filter(|link| is_free && !link.is_empty()) {
         // A run that crashes the page must not open on every later visit.
         storage::set(LAST, None);

@@ -12,10 +12,10 @@ use crate::state::address::{Address, LAB};
 use crate::state::history::{History, StopId};
 use crate::state::learn::lesson::Learning;
 use crate::state::page::{MAP, YOURS};
-use crate::state::{Place, Shelf, State, Wanted};
+use crate::state::{Place, State};
 
 /// Opens the address and applies the saved preferences. For an unreadable address, opens the default run and shows an
-/// error. Without an address, a first visit begins in the lab, and the course continues at its last beat.
+/// error. Without an address, a first visit begins in the lab, and the course continues at its saved place.
 pub(crate) fn first_state() -> State {
     let by_link = location::text_at_start().len() > 1;
     let address = if by_link && !names_only_a_place() { Address::default() } else { Address::FIRST_VISIT };
@@ -32,18 +32,17 @@ pub(crate) fn first_state() -> State {
     let progress = wishes::progress();
     state.visitor.is_new = progress.is_none() && (!by_link || location::entry().is_some());
 
-    let progress = progress.unwrap_or_default();
+    state.visitor.progress = Rc::new(progress.unwrap_or_default());
     if !by_link {
-        let attack = progress.attack.map(|number| Wanted::new(Shelf::Attacks, number.to_string()));
-        state.opening.wanted = attack.or_else(|| Wanted::saved_place(&progress)).map(Rc::new);
+        state.continue_course();
     }
-    state.visitor.progress = Rc::new(progress);
 
     if state.opening.wanted.is_some() {
         state.playback.playing = false;
         state.place = Place::learn(Learning::Loading);
         state.history.holds_address = true;
     } else if !by_link
+        && !state.place.is_learn()
         && let Some(now) = picture_number("data-picture-now")
         && let Some(read) = picture_number("data-picture-read-ms")
     {

@@ -27,6 +27,7 @@ pub(crate) mod repairs;
 pub(crate) mod request;
 pub(crate) mod results;
 pub(crate) mod route;
+pub(crate) mod saved_place;
 pub(crate) mod selection;
 pub(crate) mod side;
 pub(crate) mod sorts;

@@ -1,9 +1,10 @@
 //! The path through the course, and the place of the learner on it.
 //!
 //! The path begins with the tour, leads through ten parts with an attack, a lesson and a task each, and ends with the exam.
-//! The main button of every station and the map both follow it.
+//! The main button of every station, the map and its ticks all follow [`Station::is_done`], so they can't disagree.
 
-use crate::facts::progress::{EXAM, LESSONS, Progress, TOUR, number_of};
+use crate::facts::progress::{LESSONS, Progress, TOUR};
+use crate::facts::saved_place::SavedPlace;
 
 /// The minutes that the tour's title promises.
 const TOUR_MINUTES: u32 = 10;
@@ -27,6 +28,8 @@ pub(crate) enum Station {
     Lesson(u32),
     Task(u32),
     Exam,
+    /// The map of a learner who has finished the course.
+    End,
 }
 
 impl Station {
@@ -40,62 +43,73 @@ impl Station {
         (1..=LESSONS).flat_map(Self::of_part)
     }
 
-    fn all() -> impl Iterator<Item = Self> {
-        [Self::Tour].into_iter().chain(Self::of_parts()).chain([Self::Exam])
+    /// Returns the stations that a learner needs to finish the course, in their order. The tour is optional.
+    pub(crate) fn after_tour() -> impl Iterator<Item = Self> {
+        Self::of_parts().chain([Self::Exam])
     }
 
-    /// Returns the station to which the main button leads from the end of this station: the next one that is new to the learner.
+    /// Returns the station to which the main button leads from the end of this station.
     pub(crate) fn following(self, progress: &Progress) -> Self {
         // A task follows whenever its lesson has just ended.
         if let Self::Lesson(number) = self {
             return Self::Task(number);
         }
-
-        let mut ahead = Self::all().skip_while(|station| *station != self).skip(1);
-        ahead.find(|station| !station.is_done(progress)).unwrap_or(Self::Exam)
+        self.unfinished_from(progress).find(|station| *station != self).unwrap_or(Self::End)
     }
 
     /// Returns the station at which a learner continues: the one that was begun last, or else the next unfinished one.
-    /// `None` if all are finished.
-    pub(crate) fn next(progress: &Progress) -> Option<Self> {
+    pub(crate) fn next(progress: &Progress) -> Self {
         if Self::begins_with_tour(progress) {
-            return Some(Self::Tour);
+            return Self::Tour;
         }
+        Self::begun_last(progress).unfinished_from(progress).next().unwrap_or(Self::End)
+    }
 
-        let last = Self::begun_last(progress);
-        let ahead = Self::all().skip_while(|station| Some(*station) != last);
-        ahead.chain(Self::of_parts()).chain([Self::Exam]).find(|station| !station.is_done(progress))
+    /// Returns the unfinished stations from this station to the exam, and then the unfinished stations from the first part on.
+    fn unfinished_from(self, progress: &Progress) -> impl Iterator<Item = Self> {
+        let ahead = Self::after_tour().skip_while(move |station| *station != self);
+        ahead.chain(Self::after_tour()).filter(|station| !station.is_done(progress))
     }
 
     /// Whether the learner should take or finish the tour. Nobody is sent back to it who has gone beyond the first attack.
     fn begins_with_tour(progress: &Progress) -> bool {
-        let is_interrupted = progress.place.as_ref().is_some_and(|(name, _)| name == TOUR);
-        let has_begun_more = progress.place.is_some() || progress.attack.is_some_and(|number| number > 2);
+        let is_interrupted = progress.station() == Some(Self::Tour);
+        let is_at_start =
+            matches!(progress.place, None | Some(SavedPlace::Start(Self::Attack(1 | 2) | Self::Lesson(1))));
         let has_finished_more = Self::of_parts().skip(1).any(|station| station.is_done(progress));
-        !progress.has(TOUR) && (is_interrupted || !has_begun_more && !has_finished_more)
+        !progress.has(TOUR) && (is_interrupted || is_at_start && !has_finished_more)
     }
 
-    fn begun_last(progress: &Progress) -> Option<Self> {
-        match (progress.place.as_ref().and_then(|(name, _)| number_of(name)), progress.attack) {
-            (Some(EXAM..), _) => Some(Self::Exam),
-            (Some(number), _) => Some(Self::Lesson(number)),
-            // A won attack leaves the next attack as the place of the next visit, but its own lesson comes first.
-            (None, Some(number @ 2..)) if progress.has_attack(number - 1) => Some(Self::Lesson(number - 1)),
-            (None, attack) => attack.map(Self::Attack),
+    fn begun_last(progress: &Progress) -> Self {
+        match progress.station() {
+            // Until 0.1.6, a won attack saved the next attack as the place, although its own lesson comes first.
+            Some(Self::Attack(number @ 2..)) if progress.has_attack(number - 1) => Self::Lesson(number - 1),
+            station => station.unwrap_or(Self::Tour),
         }
     }
 
-    /// Whether the station has nothing new for the learner. A skipped task is behind a learner who has gone on from its lesson.
+    /// Whether the learner has finished the station. Nobody has to win: an attack is also finished with its lesson, and a
+    /// task when the learner has gone on from it and from its finished lesson.
     pub(crate) fn is_done(self, progress: &Progress) -> bool {
         match self {
             Self::Tour => progress.has(TOUR),
-            Self::Attack(number) => progress.has_attack(number),
+            Self::Attack(number) => progress.has_attack(number) || progress.has_lesson(number),
             Self::Lesson(number) => progress.has_lesson(number),
             Self::Task(number) => {
-                let is_in_lesson = progress.place.as_ref().is_some_and(|(name, _)| number_of(name) == Some(number));
-                progress.has_task(number) || progress.has_lesson(number) && !is_in_lesson
+                let is_open = [Some(Self::Lesson(number)), Some(self)].contains(&progress.station());
+                progress.has_task(number) || progress.has_lesson(number) && !is_open
             }
             Self::Exam => progress.open_exercises().next().is_none(),
+            Self::End => Self::after_tour().all(|station| station.is_done(progress)),
+        }
+    }
+
+    /// Whether the station has a goal that the learner hasn't reached. The last attack can't be won, so it has none.
+    pub(crate) fn has_open_goal(self, progress: &Progress) -> bool {
+        match self {
+            Self::Attack(number) => number < LESSONS && !progress.has_attack(number),
+            Self::Task(number) => !progress.has_task(number),
+            Self::Tour | Self::Lesson(_) | Self::Exam | Self::End => false,
         }
     }
 
@@ -107,6 +121,7 @@ impl Station {
             Self::Lesson(number) => format!("lesson {number}"),
             Self::Task(number) => format!("task {number}"),
             Self::Exam => "the exam".to_owned(),
+            Self::End => "the map".to_owned(),
         }
     }
 
@@ -123,13 +138,14 @@ impl Station {
             Self::Lesson(number) => LESSON_MINUTES[number as usize - 1],
             Self::Task(_) => TASK_MINUTES,
             Self::Exam => progress.open_exercises().count() as u32 * QUESTION_MINUTES,
+            Self::End => 0,
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Station::{Attack, Exam, Lesson, Task, Tour};
+    use super::Station::{Attack, End, Exam, Lesson, Task, Tour};
     use super::*;
 
     #[test]
@@ -147,17 +163,19 @@ mod tests {
             ("02-a=1", Attack(1)),
             ("@05-b/3", Lesson(5)),
             ("@05-b/9 05-b", Task(5)),
+            (">task-5 05-b", Task(5)),
             (">6 05-b", Attack(6)),
+            (">5 05-b", Attack(6)),
             ("@13-an-exercise/0", Exam),
         ];
         for (stored, expected) in cases {
-            assert_eq!(Station::next(&Progress::read(stored)), Some(expected), "{stored}");
+            assert_eq!(Station::next(&Progress::read(stored)), expected, "{stored}");
         }
 
         let parts: String = (1..=LESSONS).map(|number| format!("{number}-a=1 {number}-b ")).collect();
-        assert_eq!(Station::next(&Progress::read(&parts)), Some(Exam));
+        assert_eq!(Station::next(&Progress::read(&parts)), Exam);
         let exam: String = Progress::default().open_exercises().map(|number| format!("{number}-c+ ")).collect();
-        assert_eq!(Station::next(&Progress::read(&(parts + &exam))), None);
+        assert_eq!(Station::next(&Progress::read(&(parts + &exam))), End);
     }
 
     #[test]

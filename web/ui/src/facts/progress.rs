@@ -1,48 +1,17 @@
 //! The progress of a student. The browser stores it as text, whose words `web/store/kinds/course.js` merges.
 
+use crate::facts::path::Station;
+use crate::facts::saved_place::{Edition, SavedPlace};
+
 /// The lessons that a student has finished, the answers in the exam, and the place to continue.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub(crate) struct Progress {
-    /// The current lesson, and its beat, from 0.
-    pub(crate) place: Option<(String, usize)>,
-    /// The edition whose beats `place` counts.
-    pub(crate) edition: Edition,
-    /// The attack with which the next visit continues, if there is no current lesson.
-    pub(crate) attack: Option<u32>,
+    pub(crate) place: Option<SavedPlace>,
     done: Vec<String>,
     /// The first answer to each exercise, and whether it was right.
     answers: Vec<(String, bool)>,
     /// The text of each such answer.
     texts: Vec<(String, String)>,
-}
-
-/// A numbering of the beats. Only the tour and the lessons of the course have several editions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) enum Edition {
-    /// Written as `beat=3` in a link, and as `/2` in a saved place.
-    #[default]
-    First,
-    /// Written as `step=3` in a link, and as `/s2` in a saved place.
-    Second,
-    /// Only the tour has it. Written as `/t2` in a saved place.
-    Third,
-    /// Only the tour has it. Written as `/u2` in a saved place.
-    Fourth,
-}
-
-impl Edition {
-    /// Returns the oldest edition in which a beat of a lesson or an exercise has today's number.
-    pub(crate) fn of(name: &str, beat: usize) -> Self {
-        if beat == 0 || is_exercise(name) { Self::First } else { Self::Second }
-    }
-
-    /// Returns the name of the beat's number in a link.
-    pub(crate) const fn parameter(self) -> &'static str {
-        match self {
-            Self::First => "beat",
-            Self::Second | Self::Third | Self::Fourth => "step",
-        }
-    }
 }
 
 /// The number of the first exercise. The lessons of the course have lower numbers.
@@ -69,24 +38,19 @@ fn name_of_task(lesson: u32) -> String {
     format!("task-{lesson}")
 }
 
+fn name_of_chapter(chapter: &str) -> String {
+    format!("{TOUR}-{chapter}")
+}
+
 impl Progress {
     /// Reads the stored text. Ignores unknown words, which may come from another version.
     pub(crate) fn read(text: &str) -> Self {
         let mut progress = Self::default();
         for word in text.split(' ').filter(|word| !word.is_empty()) {
-            if let Some((name, beat)) = word.strip_prefix('@').and_then(|place| place.split_once('/')) {
-                progress.edition = match beat.bytes().next() {
-                    Some(b's') => Edition::Second,
-                    Some(b't') => Edition::Third,
-                    Some(b'u') => Edition::Fourth,
-                    _ => Edition::First,
-                };
-                progress.place =
-                    beat.trim_start_matches(['s', 't', 'u']).parse().ok().map(|beat| (name.to_owned(), beat));
+            if word.starts_with(SavedPlace::SIGNS) {
+                progress.place = SavedPlace::read(word);
             } else if let Some((name, text)) = word.strip_prefix(':').and_then(|word| word.split_once(':')) {
                 progress.texts.push((name.to_owned(), text.trim_end_matches(':').replace('_', " ")));
-            } else if let Some(number) = word.strip_prefix('>') {
-                progress.attack = number.parse().ok();
             } else if let Some(name) = word.strip_suffix('+') {
                 progress.answers.push((name.to_owned(), true));
             } else if let Some(name) = word.strip_suffix('!') {
@@ -100,14 +64,7 @@ impl Progress {
 
     /// Returns the text to store.
     pub(crate) fn to_text(&self) -> String {
-        let mark = match self.edition {
-            Edition::First => "",
-            Edition::Second => "s",
-            Edition::Third => "t",
-            Edition::Fourth => "u",
-        };
-        let place = self.place.iter().map(|(name, beat)| format!("@{name}/{mark}{beat}"));
-        let place = place.chain(self.attack.map(|number| format!(">{number}")));
+        let place = self.place.iter().map(SavedPlace::to_string);
         let answers = self.answers.iter().map(|(name, right)| format!("{name}{}", if *right { '+' } else { '!' }));
         let texts = self.texts.iter().map(|(name, text)| format!(":{name}:{}:", text.replace(' ', "_")));
         place.chain(self.done.iter().cloned()).chain(answers).chain(texts).collect::<Vec<_>>().join(" ")
@@ -115,24 +72,37 @@ impl Progress {
 
     /// Records that the student has reached a beat. The last beat finishes the lesson.
     pub(crate) fn reached(&mut self, name: &str, beat: usize, ends: bool) {
-        (self.place, self.attack) = (Some((name.to_owned(), beat)), None);
-        self.edition = Edition::of(name, beat);
+        self.place = Some(SavedPlace::Beat { file: name.to_owned(), beat, edition: Edition::of(name, beat) });
         if ends && !self.has(name) {
             self.done.push(name.to_owned());
         }
     }
 
-    /// Records a beat of the tour. Only one place is saved, and the place in an unfinished lesson has priority.
-    pub(crate) fn toured(&mut self, tour: &str, beat: usize, ends: bool) {
-        let in_lesson = self.place.clone().filter(|(name, _)| name != tour && !self.has(name));
-        let edition = self.edition;
+    /// Records a place in the tour, or its end. Only one place is saved, and the place in an unfinished lesson has priority.
+    pub(crate) fn toured(&mut self, place: Option<SavedPlace>) {
+        let is_in_lesson =
+            matches!(&self.place, Some(SavedPlace::Beat { file, .. }) if file != TOUR && !self.has(file));
+        if !is_in_lesson {
+            self.place = place;
+        }
+    }
 
-        self.reached(tour, beat, ends);
-        self.edition = Edition::Fourth;
-        if in_lesson.is_some() {
-            (self.place, self.edition) = (in_lesson, edition);
-        } else if ends {
-            self.left();
+    /// Records that the reader has finished the chapter of the tour with this name.
+    pub(crate) fn finished_chapter(&mut self, chapter: &str) {
+        if !self.has_chapter(chapter) {
+            self.done.push(name_of_chapter(chapter));
+        }
+    }
+
+    pub(crate) fn has_chapter(&self, chapter: &str) -> bool {
+        self.has(TOUR) || self.has(&name_of_chapter(chapter))
+    }
+
+    /// Records that the reader has finished the whole tour, which replaces the words of its chapters.
+    pub(crate) fn finished_tour(&mut self) {
+        self.done.retain(|name| !name.starts_with(&name_of_chapter("")));
+        if !self.has(TOUR) {
+            self.done.push(TOUR.to_owned());
         }
     }
 
@@ -168,17 +138,19 @@ impl Progress {
         self.done.iter().find_map(|done| done.split_once('=').filter(|(other, _)| *other == name)?.1.parse().ok())
     }
 
-    /// Records that the student has left the course for the lab.
+    /// Records that the student has left the course.
     pub(crate) fn left(&mut self) {
-        (self.place, self.edition, self.attack) = (None, Edition::default(), None);
+        self.place = None;
     }
 
-    /// Records that the path continues with this attack, if it exists.
-    pub(crate) fn attacks(&mut self, number: u32) {
-        if (1..=LESSONS).contains(&number) {
-            self.left();
-            self.attack = Some(number);
-        }
+    /// Records that the next visit continues at the beginning of this station, if it lies between the tour and the end.
+    pub(crate) fn continues_with(&mut self, station: Station) {
+        self.place = Station::after_tour().find(|other| *other == station).map(SavedPlace::Start);
+    }
+
+    /// Returns the station that has the saved place.
+    pub(crate) fn station(&self) -> Option<Station> {
+        self.place.as_ref()?.station()
     }
 
     /// Deletes all answers in the exam.

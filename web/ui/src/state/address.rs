@@ -10,9 +10,9 @@ use raftarium_sim::gallery::{Lesson, LessonError, LessonKind};
 use raftarium_sim::levels::{Level, MovesError};
 use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored, share};
 
-use crate::facts::progress::Edition;
 use crate::facts::results::RESULT;
 use crate::facts::route::{self, Route};
+use crate::facts::saved_place::Edition;
 use crate::state::from_build::{FROM_BUILD, PROGRAM};
 use crate::state::lab::schedule;
 use crate::state::lab::whiteboard::{Draft, WHITEBOARD};

@@ -6,9 +6,9 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::share::text;
 use raftarium_sim::{ShareError, Stored, World};
 
-use crate::facts::progress::Edition;
 use crate::facts::route;
 use crate::facts::route::Route;
+use crate::facts::saved_place::Edition;
 use crate::state::address::OWN;
 use crate::state::learn::lecture::{Bookmark, LecturePosition};
 use crate::state::learn::lesson::{Learning, LessonState};

@@ -21,7 +21,7 @@ const LAST_EXERCISE: u32 = LESSONS + EXERCISES;
 
 pub(super) fn step_bar(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> StepBar {
     let is_tour = lesson.tour().is_some();
-    let has_nothing_before = is_tour && lesson.begins() && state.lectures.seat.is_none();
+    let has_nothing_before = lesson.has_nothing_before() && state.lectures.seat.is_none();
     let mut bar = StepBar::new(StepButton::back((!has_nothing_before).then(|| turn(dispatch, Turn::Back))));
 
     // The last screen of the tour shows no cluster.
@@ -32,7 +32,7 @@ pub(super) fn step_bar(dispatch: &Dispatch, state: &State, lesson: &LessonState)
 
     // The button always works, but doesn't invite the reader before the event is over. The tour's start has nothing to miss.
     let next = main_button(dispatch, state, lesson);
-    let is_early = state.playback.awaits_event() && !has_nothing_before;
+    let is_early = state.playback.awaits_event() && !(is_tour && has_nothing_before);
     bar.next = Some(if is_early { next.plain() } else { next });
     bar
 }

@@ -28,8 +28,8 @@ struct Props {
 struct Course<'a> {
     dispatch: &'a Dispatch,
     progress: &'a Progress,
-    /// The station at which the learner continues. `None` after the whole course.
-    next: Option<Station>,
+    /// The station at which the learner continues.
+    next: Station,
     /// Both lists are empty while they load.
     attacks: &'a [Card],
     lessons: &'a [Card],

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::common::library::shelf::Card;
 use crate::facts::path::Station;
-use crate::facts::progress::{EXERCISES, LESSONS, Progress, number_of};
+use crate::facts::progress::{EXERCISES, LESSONS};
 use crate::learn::map::{Course, tour};
 use crate::state::{Action, OpenAction, PlaceAction, PracticeAction, Wanted, latest, on};
 
@@ -14,20 +14,20 @@ impl Course<'_> {
     /// Returns the card with the next station, and the one button that continues the course.
     pub(super) fn go_on(&self) -> Html {
         let label = match self.next {
-            Some(Station::Tour) if tour::stopped_at(self.progress).is_some() => "Continue the tour".to_owned(),
-            Some(Station::Tour) => "Take the tour".to_owned(),
-            Some(station) => format!("Continue with {}", station.name()),
-            None => "Practise".to_owned(),
+            Station::Tour if tour::stopped_at(self.progress).is_some() => "Continue the tour".to_owned(),
+            Station::Tour => "Take the tour".to_owned(),
+            Station::End => "Practise".to_owned(),
+            station => format!("Continue with {}", station.name()),
         };
         let title = match self.next {
-            Some(Station::Tour) => TOUR_TITLE.to_owned(),
-            Some(Station::Attack(part) | Station::Lesson(part) | Station::Task(part)) => {
+            Station::Tour => TOUR_TITLE.to_owned(),
+            Station::Attack(part) | Station::Lesson(part) | Station::Task(part) => {
                 format!("Part {part}: {}", title(self.lessons, part))
             }
-            Some(Station::Exam) => "The exam".to_owned(),
-            None => "Fresh questions about logs".to_owned(),
+            Station::Exam => "The exam".to_owned(),
+            Station::End => "Fresh questions about logs".to_owned(),
         };
-        let action = self.next.map_or(PracticeAction::Start.into(), |station| self.open(station));
+        let action = if self.next == Station::End { PracticeAction::Start.into() } else { self.open(self.next) };
 
         html! {
             <section class="up-next" aria-label="Next for you">
@@ -39,12 +39,13 @@ impl Course<'_> {
 
     fn summary(&self) -> String {
         let progress = self.progress;
-        let open = Station::of_parts().filter(|station| !is_behind(*station, progress));
+        let open = Station::of_parts().filter(|station| !station.is_done(progress));
         match (self.next, open.map(|station| station.minutes(progress)).sum::<u32>()) {
-            (Some(Station::Tour), _) => {
+            (Station::Tour, _) => {
                 "See how servers elect a leader, copy data and survive failures. You need no prior knowledge."
                     .to_owned()
             }
+            (Station::End, _) => "You have finished the course, with all ten parts and the exam.".to_owned(),
             (_, 0) => "You have finished all ten parts. Now test yourself.".to_owned(),
             (_, left) => {
                 format!("In each part, you break a rule, learn it, and try it. About {left} minutes are left.")
@@ -109,8 +110,8 @@ impl Course<'_> {
 
     /// Returns a row of the path, whose `sign` stands on the line.
     fn row(&self, sign: &str, stations: &[Station], content: Html) -> Html {
-        let is_finished = stations.iter().all(|station| is_behind(*station, self.progress));
-        let is_here = self.next.is_some_and(|next| stations.contains(&next));
+        let is_finished = stations.iter().all(|station| station.is_done(self.progress));
+        let is_here = stations.contains(&self.next);
         html! {
             <li class={classes!(is_finished.then_some("finished"), is_here.then_some("here"))}>
                 <span class="number" aria-hidden="true">{ if is_finished { "✓" } else { sign } }</span>
@@ -120,18 +121,17 @@ impl Course<'_> {
     }
 
     fn button(&self, station: Station, face: Html) -> Html {
-        let current = (self.next == Some(station)).then_some("step");
+        let current = (self.next == station).then_some("step");
         let onclick = on(self.dispatch, self.open(station));
         html! { <button type="button" class="station" aria-current={current} {onclick}>{ face }</button> }
     }
 
-    /// Returns the minutes of a station, or that it is done. A skipped task isn't done.
+    /// Returns the minutes of a station, or how the learner has finished it.
     fn aside(&self, station: Station) -> String {
-        let is_done = match station {
-            Station::Task(number) => self.progress.has_task(number),
-            _ => station.is_done(self.progress),
-        };
-        if is_done { "✓ done".to_owned() } else { format!("{} min", station.minutes(self.progress)) }
+        if !station.is_done(self.progress) {
+            return format!("{} min", station.minutes(self.progress));
+        }
+        String::from(if station.has_open_goal(self.progress) { "skipped" } else { "✓ done" })
     }
 
     /// Returns the action that opens a station. An unfinished station continues where the learner has left it.
@@ -143,18 +143,10 @@ impl Course<'_> {
             return PlaceAction::ShowPage(None).into();
         }
 
-        let saved = Wanted::saved_place(self.progress).filter(|place| match station {
-            Station::Tour => place.is_tour(),
-            Station::Lesson(number) => number_of(&place.name) == Some(number),
-            Station::Attack(_) | Station::Task(_) | Station::Exam => false,
-        });
+        let has_place = self.progress.station() == Some(station) && station != Station::Exam;
+        let saved = Wanted::saved_place(self.progress).filter(|_| has_place);
         saved.map_or(PlaceAction::GoTo(station).into(), |place| OpenAction::Want(place).into())
     }
-}
-
-/// Whether the learner has passed a station. An attack whose solution was only shown is behind whoever has its lesson.
-fn is_behind(station: Station, progress: &Progress) -> bool {
-    station.is_done(progress) || matches!(station, Station::Attack(number) if progress.has_lesson(number))
 }
 
 /// Returns the title of the file with this number, or a placeholder while the list loads.

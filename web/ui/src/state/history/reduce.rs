@@ -74,6 +74,9 @@ impl State {
 
         let Err(unread) = stop.map_or(Err(Unread::Missing), |stop| self.return_to(stop)) else { return };
         self.open_address(link);
+        if let (Some(_), Some(wanted)) = (stop, &mut self.opening.wanted) {
+            Rc::make_mut(wanted).resume_tour();
+        }
         if unread == Unread::Damaged && self.notice.is_none() {
             let text =
                 "The work that this tab had saved is damaged, or from a later version. The page shows its address.";
@@ -179,10 +182,7 @@ impl State {
         self.open_in_lab(Self { opening: Opening::default(), notice: None, ..stop });
         (self.panels.selection, self.panels.side, self.panels.why) = (panels.selection, panels.side, panels.why);
         last_run::begin(self.run.timeline.borrow().run());
-
-        if let Some(lesson) = self.place.lesson() {
-            lesson.note_in(&mut self.visitor.progress);
-        }
+        self.note_place();
     }
 
     /// Returns from the lab to its lesson or attack.

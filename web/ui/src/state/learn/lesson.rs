@@ -29,7 +29,7 @@ use crate::facts::tasks::{Control, Task};
 use crate::picture::primer::Concept;
 use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
-use crate::state::learn::tour::{Guide, TOUR};
+use crate::state::learn::tour::Guide;
 use crate::state::place::ReturnToLesson;
 use crate::state::{Activity, Entry, Place, Pointed, Selection, Shelf};
 
@@ -291,6 +291,11 @@ impl LessonState {
         self.beat == 0 && self.answer.is_none()
     }
 
+    /// Whether this is the first beat of the tour or of the exam, from which Back leads nowhere.
+    pub(crate) fn has_nothing_before(&self) -> bool {
+        self.begins() && (self.guide.is_some() || self.number() == EXAM)
+    }
+
     /// Whether this is the last beat of the lesson or of its "Go deeper", and no question waits.
     pub(crate) fn ends(&self) -> bool {
         let at = self.answer.map_or(self.beat - self.scene().first, |(_, at)| at);
@@ -415,8 +420,8 @@ impl LessonState {
 
     /// Records that the student has reached this beat, if it belongs to the tour or the course.
     pub(in crate::state) fn note_in(&self, progress: &mut Rc<Progress>) {
-        if self.guide.is_some() {
-            Rc::make_mut(progress).toured(TOUR, self.beat, self.ends());
+        if let Some(tour) = self.tour() {
+            tour.note_in(Rc::make_mut(progress));
         }
         if let Some(name) = self.course() {
             Rc::make_mut(progress).reached(name, self.beat, self.ends());

@@ -22,7 +22,7 @@ impl State {
         let OpenedLevel { level, name, .. } = &opened;
         self.opening.wanted = None;
         if name.is_some() {
-            Rc::make_mut(&mut self.visitor.progress).attacks(level.number);
+            Rc::make_mut(&mut self.visitor.progress).continues_with(Station::Attack(level.number));
         }
 
         // Screen readers would otherwise still find the last announcement of the previous place.
@@ -175,9 +175,8 @@ impl State {
     /// Stops at the damage, and records the success.
     fn win(&mut self, attack: &Attack, found: Torn) {
         if let (By::You, Some(name)) = (attack.by, &attack.name) {
-            let progress = Rc::make_mut(&mut self.visitor.progress);
-            progress.torn(name, attack.moves.0.len());
-            progress.attacks(attack.level.number + 1);
+            Rc::make_mut(&mut self.visitor.progress).torn(name, attack.moves.0.len());
+            self.note_success(Station::Attack(attack.level.number));
         }
 
         let damage = Damage::new(found, attack.level.shows, &self.run.timeline.borrow());

@@ -27,8 +27,8 @@ impl State {
         self.playback.playing = !self.visitor.ease.still;
 
         let task = Task::of_lesson(lesson, &self.visitor.progress, &self.run.view);
-        Rc::make_mut(&mut self.visitor.progress).attacks(lesson + 1);
         self.place = Place::learn(Learning::Task { task, told });
+        self.note_place();
     }
 
     /// Handles a button of the step bar in the task of a lesson.
@@ -75,6 +75,7 @@ impl State {
             && now.is_done()
         {
             Rc::make_mut(&mut self.visitor.progress).solved_task(lesson);
+            self.note_success(Station::Task(lesson));
         }
     }
 }

@@ -8,7 +8,6 @@ use super::*;
 use crate::facts::progress::LESSONS;
 use crate::fixture::{after, attack_as_html, files, start};
 use crate::state::address::{Asked, parse};
-use crate::state::learn::tour::TOUR;
 use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction, Selection, Shelf, State};
 
 /// Returns the levels of the page with their names, in order.
@@ -217,7 +216,7 @@ fn only_a_visitor_without_the_tour_is_told_what_raft_is() {
     let explains = |state: &State| attack_as_html(&Rc::new(state.clone())).contains("Raft keeps the same data");
     assert!(explains(&state));
 
-    Rc::make_mut(&mut state.visitor.progress).toured(TOUR, 0, true);
+    Rc::make_mut(&mut state.visitor.progress).finished_tour();
     assert!(!explains(&state));
     assert!(attack_as_html(&Rc::new(state)).contains("New in the logs"));
 }

@@ -6,7 +6,8 @@
 use raftarium_sim::core::Instant;
 use raftarium_sim::scenario::{Scenario, Step};
 
-use crate::facts::progress::{Edition, LESSONS, Progress};
+use crate::facts::progress::{LESSONS, Progress};
+use crate::facts::saved_place::{Edition, SavedPlace};
 use crate::state::{Shelf, Wanted};
 
 /// The microsecond at which each beat of the first edition began, for each lesson. Links with `at=` refer to these runs.
@@ -27,10 +28,13 @@ pub(super) const FIRST_EDITION: [&[u32]; LESSONS as usize] = [
 ];
 
 impl Wanted {
-    /// Returns the request for the place at which the student has stopped.
+    /// Returns the request for the screen at which the student has stopped. `None` at the beginning of a station.
     pub(crate) fn saved_place(progress: &Progress) -> Option<Self> {
-        let (name, beat) = progress.place.as_ref()?;
-        Some(Self { beat: *beat, edition: progress.edition, ..Self::new(Shelf::Lessons, name) })
+        match progress.place.clone()? {
+            SavedPlace::Start(_) => None,
+            SavedPlace::Screen { name, language } => Some(Self::tour_at(&name, &language.unwrap_or_default())),
+            SavedPlace::Beat { file, beat, edition } => Some(Self { beat, edition, ..Self::new(Shelf::Lessons, file) }),
+        }
     }
 
     /// Returns the same request in the numbering of the fetched `file`.

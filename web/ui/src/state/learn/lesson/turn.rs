@@ -40,6 +40,7 @@ impl LessonState {
             }
             Turn::Next if self.question().is_some() => self.pass_question(view),
             Turn::Next => self.forward(progress),
+            Turn::Back if self.has_nothing_before() => None,
             Turn::Back if self.begins() => match self.station() {
                 Some(Station::Lesson(number)) => Some(Effect::GoTo(Station::Attack(number))),
                 _ => self.neighbour(-1).map(Effect::Fetch),

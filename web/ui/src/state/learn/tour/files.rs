@@ -9,7 +9,7 @@ use raftarium_sim::scenario::Name;
 use serde::Deserialize;
 
 use super::{Contents, Guide, Language, TOUR, Tour, screens};
-use crate::facts::progress::Edition;
+use crate::facts::saved_place::Edition;
 use crate::picture::primer::Concept;
 use crate::state::Wanted;
 use crate::state::learn::lesson::LessonState;
@@ -32,12 +32,15 @@ pub(super) struct Plan {
     /// The screens that begin with marked servers: a given group, and then perhaps a second group.
     #[serde(default)]
     pub(super) marks: BTreeMap<String, Vec<Name>>,
-    /// The screens of the editions before the third, in the order in which saved places count them.
+    /// The screens of 0.1.4, in the order in which its saved places count them.
     #[serde(default)]
     earlier: Vec<String>,
-    /// The same for the third edition.
+    /// The same for 0.1.5.
     #[serde(default)]
     third_edition: Vec<String>,
+    /// The same for 0.1.6, the last release whose saved places count screens.
+    #[serde(default)]
+    fourth_edition: Vec<String>,
     /// The screens that are gone, each with the screen that its readers get instead.
     #[serde(default)]
     replaced: BTreeMap<String, String>,
@@ -52,12 +55,12 @@ impl Plan {
         Ok(plan)
     }
 
-    /// Returns the screen that had this number in an earlier edition. `None` if the number counts today's screens.
-    fn screen_in(&self, edition: Edition, beat: usize) -> Option<&String> {
+    /// Returns the screen that had this number in an earlier edition.
+    pub(super) fn screen_in(&self, edition: Edition, beat: usize) -> Option<&String> {
         match edition {
             Edition::First | Edition::Second => self.earlier.get(beat),
             Edition::Third => self.third_edition.get(beat),
-            Edition::Fourth => None,
+            Edition::Fourth => self.fourth_edition.get(beat),
         }
     }
 

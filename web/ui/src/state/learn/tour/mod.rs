@@ -9,6 +9,7 @@ mod challenge_tests;
 mod files;
 mod language;
 mod link;
+mod progress;
 mod screens;
 #[cfg(test)]
 mod tests;

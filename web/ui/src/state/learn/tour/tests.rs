@@ -223,17 +223,10 @@ fn a_link_keeps_its_screen_and_its_language() {
 }
 
 #[test]
-fn the_next_visit_continues_at_the_same_screen() {
-    let state = fixture::tour("#tour&screen=pick");
-    let wanted = Wanted::saved_place(&state.visitor.progress).expect("a saved place");
-    assert!(wanted.is_tour());
-    assert_eq!(tour_of(&after(fixture::start(), [fixture::open_tour(&wanted)])).screen().name, "pick");
-}
-
-#[test]
 fn each_released_link_and_saved_place_opens_its_screen_or_the_nearest_one() {
     assert_eq!(open_released_screens("2d3de3e0/tour.json"), 57);
     assert_eq!(open_released_screens("496930bf/tour.json"), 48);
+    assert_eq!(open_released_screens("c65c9103/tour.json"), 50);
 }
 
 /// Opens each link and each saved place of a sample. Returns the number of places.
@@ -258,6 +251,24 @@ fn open_released_screens(sample: &str) -> usize {
         }
     }
     reached.len()
+}
+
+#[test]
+fn each_named_place_opens_its_screen_or_its_station() {
+    let places: Value = serde_json::from_str(&released("0.1.7/places.json")).expect("JSON");
+    for place in places.as_array().expect("a list") {
+        let text = |field: &str| place[field].as_str().expect("a text");
+        let mut state = State::clone(&fixture::start());
+        state.visitor.progress = Rc::new(Progress::read(text("saved")));
+        assert_eq!(state.visitor.progress.to_text(), text("saved"));
+
+        state.continue_course();
+        let state = fixture::fetched(Rc::new(state));
+        assert_eq!(state.place.station().expect("a station").name(), text("station"));
+        if let Some(tour) = state.place.tour() {
+            assert_eq!(tour.link(), tour_of(&fixture::tour(text("link"))).link());
+        }
+    }
 }
 
 #[test]
@@ -340,9 +351,8 @@ fn the_tour_keeps_the_place_in_an_unfinished_lesson() {
     let mut progress = Rc::new(before.clone());
     for link in ["#tour", "#tour&screen=rules"] {
         tour_of(&fixture::tour(link)).lesson.note_in(&mut progress);
-        assert_eq!((&progress.place, progress.edition), (&before.place, before.edition));
+        assert_eq!(progress.place, before.place);
     }
-    assert!(progress.has(TOUR));
 }
 
 #[test]
