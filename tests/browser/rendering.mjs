@@ -47,10 +47,28 @@ function watchTimers() {
   Object.assign(globalThis, { setTimeout: setWatched, clearTimeout: clearWatched, rendered: awaitTimers });
 }
 
+/**
+ * Defines `hesitate()`, which adds a second to the time of all later events. A test presses faster than any person, and the course
+ * would take two of its presses for one double press. Runs in the page.
+ */
+function delayEvents() {
+  const { get } = Object.getOwnPropertyDescriptor(Event.prototype, "timeStamp");
+  let delay = 0;
+  Object.defineProperty(Event.prototype, "timeStamp", {
+    get() {
+      return get.call(this) + delay;
+    },
+  });
+  Object.assign(globalThis, { hesitate: () => (delay += 1_000) });
+}
+
 /** Waits until the page has rendered all changes, or has been left. @param {Page} page */
 async function rendered(page) {
   try {
-    await page.evaluate(() => Reflect.get(globalThis, "rendered")?.());
+    await page.evaluate(() => {
+      Reflect.get(globalThis, "hesitate")?.();
+      return Reflect.get(globalThis, "rendered")?.();
+    });
   } catch (error) {
     if (!/context was destroyed|has been closed/.test(String(error))) throw error;
   }
@@ -63,6 +81,7 @@ async function rendered(page) {
  */
 export async function awaitRendering(page) {
   await page.addInitScript(watchTimers);
+  await page.addInitScript(delayEvents);
 
   for (const [name, methods] of Object.entries(INPUTS)) {
     const device = name === "frame" ? page.mainFrame() : Reflect.get(page, name);

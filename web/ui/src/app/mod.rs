@@ -2,6 +2,7 @@
 
 pub(crate) mod address_bar;
 pub(crate) mod announcer;
+mod double_press;
 pub(crate) mod help;
 pub(crate) mod keys;
 mod lab_page;
@@ -30,6 +31,7 @@ use yew::prelude::*;
 
 use crate::app::address_bar::use_address;
 use crate::app::announcer::Announcer;
+use crate::app::double_press::use_double_press_guard;
 use crate::app::help::Help;
 use crate::app::lab_page::{LabPage, tickets};
 use crate::app::light::Light;
@@ -223,6 +225,7 @@ struct UnseenProps {
 #[component]
 fn Unseen(props: &UnseenProps) -> Html {
     let dispatch = use_dispatch();
+    use_double_press_guard();
     use_keys(&dispatch);
     use_presses(&dispatch);
     use_address(props, &dispatch);
