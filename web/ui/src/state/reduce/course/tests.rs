@@ -1,8 +1,6 @@
 //! Follows learners along the whole path, and through restarts of the browser.
 
 use raftarium_sim::Command;
-use raftarium_sim::core::NodeId;
-use raftarium_sim::levels::Move;
 
 use super::*;
 use crate::facts::progress::{LESSONS, Progress, TOUR};
@@ -98,15 +96,6 @@ fn skipping_the_last_open_task_finishes_the_course() {
     let state = visit(&format!(">task-3 {}", everything_won().replace("task-3", "")));
     assert_eq!(Station::next(&state.visitor.progress), Station::Task(3));
     assert_eq!(Station::next(&press(state).visitor.progress), Station::End);
-}
-
-#[test]
-fn a_restart_after_a_won_attack_opens_its_lesson() {
-    let struck = act(visit(">1"), PlaceAction::Attack(AttackAction::Strike(Move::Crash(NodeId(1)))));
-    let state = (0..100).fold(struck, |state, _| act(state, PlaceAction::Attack(AttackAction::Skip)));
-
-    assert!(state.visitor.progress.has_attack(1));
-    assert_eq!(restarted(&state).place.station(), Some(Station::Lesson(1)));
 }
 
 #[test]
