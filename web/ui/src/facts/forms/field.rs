@@ -1,6 +1,7 @@
 //! The fields of a form, as plain data.
 
 use std::num::NonZeroU64;
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
 /// A field of a form.
@@ -79,6 +80,11 @@ pub(crate) const SECONDS: u32 = 3;
 /// The number of decimals of a percentage. The smallest part is one part per million.
 pub(crate) const PERCENT: u32 = 4;
 
+/// The longest time in a field.
+pub(super) const DAY_US: i64 = 24 * 60 * 60 * 1_000_000;
+/// The words after a field that is a limit. They stand in the place of a unit.
+const AT_MOST: &str = "at most";
+
 /// Formats a number of smallest parts as a decimal: 500 µs as `0.5`.
 pub(crate) fn shown(number: i64, digits: u32) -> String {
     let one = 10_u64.pow(digits);
@@ -146,23 +152,44 @@ impl Filled<'_> {
         })
     }
 
-    /// Returns a number from 0 to `max`, in its smallest parts.
+    /// Returns a number within `allowed`, in its smallest parts.
     ///
     /// # Errors
     ///
     /// If the text is not a number in this range.
-    fn parts(&self, id: &str, digits: u32, max: i64) -> Result<i64, String> {
+    pub(super) fn within(&self, id: &str, digits: u32, allowed: RangeInclusive<i64>) -> Result<i64, String> {
         let number = self.signed(id, digits)?;
-        if (0..=max).contains(&number) {
+        if allowed.contains(&number) {
             return Ok(number);
         }
+        let [min, max] = [allowed.start(), allowed.end()].map(|limit| shown(*limit, digits));
+        Err(format!("{}, but must be between {min} and {max}{}.", self.statement(id), self.unit(id)))
+    }
+
+    fn parts(&self, id: &str, digits: u32, max: i64) -> Result<i64, String> {
+        self.within(id, digits, 0..=max)
+    }
+
+    /// Returns the start of an error: `Loss is 150 %`.
+    pub(super) fn statement(&self, id: &str) -> String {
         let (label, text) = self.text(id);
-        Err(format!("{label} is {text}, but must be between 0 and {}.", shown(max, digits)))
+        format!("{label} is {text}{}", self.unit(id))
+    }
+
+    /// Returns the unit of a field with a space before it, or nothing.
+    fn unit(&self, id: &str) -> String {
+        match self.field(id).map(|field| &field.value) {
+            Some(Value::Text { unit, .. }) if !["", AT_MOST].contains(unit) => format!(" {unit}"),
+            _ => String::new(),
+        }
+    }
+
+    pub(super) fn label(&self, id: &str) -> &str {
+        self.text(id).0
     }
 
     pub(crate) fn ms(&self, id: &str) -> Result<Duration, String> {
-        const DAY: i64 = 24 * 60 * 60 * 1_000_000;
-        Ok(Duration::from_micros(self.parts(id, MS, DAY)?.unsigned_abs()))
+        Ok(Duration::from_micros(self.parts(id, MS, DAY_US)?.unsigned_abs()))
     }
 
     /// Returns the shortest and the longest time. If only one of them differs from the fields `before`, the other one
@@ -245,7 +272,7 @@ mod tests {
         let fields =
             [Field::number("loss", "Loss", "150".into(), "%"), Field::number("low", "Shortest", "x".into(), "ms")];
         let filled = Filled(&fields);
-        assert_eq!(filled.percent("loss"), Err("Loss is 150, but must be between 0 and 100.".into()));
+        assert_eq!(filled.percent("loss"), Err("Loss is 150 %, but must be between 0 and 100 %.".into()));
         assert_eq!(filled.ms("low"), Err("Shortest: “x” is not a number with at most 3 decimals.".into()));
     }
 }

@@ -1,9 +1,12 @@
 //! The form for the settings of servers.
 
-use raftarium_sim::core::{Config, NodeId, Settings};
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use raftarium_sim::core::{Config, DOUBLINGS_MAX, DRIFT_PPM_MAX, NodeId, Settings};
 use raftarium_sim::{Command, View, World};
 
-use crate::facts::forms::field::{Field, Filled};
+use crate::facts::forms::field::{DAY_US, Field, Filled, MS, shown};
 use crate::facts::forms::presets::{PRESETS, Preset, preset};
 use crate::facts::forms::table::{Place, table};
 use crate::facts::forms::{merged, those};
@@ -14,6 +17,19 @@ pub(crate) const ABOUT: &str = "The new values take effect at once, except for l
 pub(crate) const PRESET: &str = "preset";
 /// The number of fields before those of [`of`].
 const OWN: usize = 2;
+
+const SHORTEST: &str = "election_timeout_min";
+const LONGEST: &str = "election_timeout_max";
+
+/// The fields that allow less than their type does, each with its decimals and its values in their smallest parts.
+const LIMITS: [(&str, u32, RangeInclusive<i64>); 6] = [
+    (SHORTEST, MS, 2..=DAY_US),
+    (LONGEST, MS, 2..=DAY_US),
+    ("backoff_doublings_max", 0, 0..=DOUBLINGS_MAX as i64),
+    ("clock_drift_ppm_max", 0, 0..=DRIFT_PPM_MAX as i64),
+    ("max_append_entries", 0, 1..=u32::MAX as i64),
+    ("max_in_flight_appends", 0, 1..=u32::MAX as i64),
+];
 
 pub(crate) fn fields(server: Option<NodeId>, view: &View, world: &World) -> Vec<Field> {
     let first = those(server, view).into_iter().find_map(|id| world.settings(id).cloned());
@@ -45,8 +61,21 @@ pub(crate) fn of(now: &Settings) -> Vec<Field> {
 }
 
 /// Reads the settings from their fields. `now` has those without a field.
-fn read(filled: &Filled<'_>, now: &Settings) -> Result<Settings, String> {
-    let timeouts = filled.range(&of(now), "election_timeout_min", "election_timeout_max")?;
+///
+/// # Errors
+///
+/// A sentence in the words and the units of the form, if a server would refuse the settings.
+pub(crate) fn read(filled: &Filled<'_>, now: &Settings) -> Result<Settings, String> {
+    for (id, digits, allowed) in LIMITS {
+        filled.within(id, digits, allowed)?;
+    }
+    let timeouts = filled.range(&of(now), SHORTEST, LONGEST)?;
+    check_heartbeat(filled, timeouts.0)?;
+    if filled.is_on("leases") && !filled.is_on("leader_stickiness") {
+        let [leases, needed] = ["leases", "leader_stickiness"].map(|id| filled.label(id));
+        return Err(format!("“{leases}” needs “{needed}”, because a lease relies on servers that refuse to vote."));
+    }
+
     let mut settings = now.clone();
     for (Field { id, .. }, place) in table(&mut settings) {
         match place {
@@ -59,6 +88,19 @@ fn read(filled: &Filled<'_>, now: &Settings) -> Result<Settings, String> {
     }
     (settings.election_timeout_min, settings.election_timeout_max) = timeouts;
     Ok(settings)
+}
+
+fn check_heartbeat(filled: &Filled<'_>, shortest_timeout: Duration) -> Result<(), String> {
+    const ID: &str = "heartbeat_interval";
+    let timeout = shortest_timeout.as_micros() as i64;
+    if (1..timeout).contains(&filled.signed(ID, MS)?) {
+        return Ok(());
+    }
+    Err(format!(
+        "{}, but must be more than 0 and less than the shortest election timeout, which is {} ms.",
+        filled.statement(ID),
+        shown(timeout, MS)
+    ))
 }
 
 /// Changes only the settings that differ from the first values in the form, because servers may have different
@@ -155,6 +197,50 @@ mod tests {
             _ => None,
         };
         commands.iter().filter_map(settings).collect()
+    }
+
+    #[test]
+    fn an_error_has_the_label_the_unit_and_the_real_limit() {
+        let beat = "but must be more than 0 and less than the shortest election timeout, which is";
+        let cases = [
+            ("heartbeat_interval", "500", format!("Heartbeat interval is 500 ms, {beat} 150 ms.")),
+            ("heartbeat_interval", "-5", format!("Heartbeat interval is -5 ms, {beat} 150 ms.")),
+            ("heartbeat_interval", "0", format!("Heartbeat interval is 0 ms, {beat} 150 ms.")),
+            (SHORTEST, "30", format!("Heartbeat interval is 50 ms, {beat} 30 ms.")),
+            (LONGEST, "0", "Longest election timeout is 0 ms, but must be between 0.002 and 86400000 ms.".into()),
+            ("backoff_doublings_max", "-1", "Backoff is -1 doublings, but must be between 0 and 32 doublings.".into()),
+            ("max_append_entries", "0", "Entries per message is 0, but must be between 1 and 4294967295.".into()),
+        ];
+        for (id, text, expected) in cases {
+            assert_eq!(read(&Filled(&typed(id, text)), &Settings::plain()), Err(expected));
+        }
+    }
+
+    #[test]
+    fn a_server_accepts_all_settings_that_the_form_accepts() {
+        let texts = ["-1", "0", "0.001", "0.002", "1", "32", "33", "150", "499999", "500000", "86400001", "4294967296"];
+        for field in of(&Settings::plain()) {
+            let forms = match field.value {
+                Value::Flag(on) => vec![with(of(&Settings::plain()), &field.id, Value::Flag(!on))],
+                _ => texts.map(|text| typed(&field.id, text)).into(),
+            };
+            for settings in forms.iter().filter_map(|fields| read(&Filled(fields), &Settings::plain()).ok()) {
+                let mut timeline = fixture::timeline(3);
+                let configure = Command::Configure { server: NodeId(1), settings: Box::new(settings) };
+                assert_eq!(timeline.dispatch(configure).err(), None, "{}", field.id);
+            }
+        }
+    }
+
+    /// Returns the usual fields, with another text in one of them.
+    fn typed(id: &str, typed: &str) -> Vec<Field> {
+        let mut fields = of(&Settings::plain());
+        for field in fields.iter_mut().filter(|field| field.id == id) {
+            if let Value::Text { text, .. } = &mut field.value {
+                typed.clone_into(text);
+            }
+        }
+        fields
     }
 
     #[test]

@@ -7,6 +7,7 @@ use raftarium_sim::core::Mistake;
 use yew::prelude::*;
 
 use crate::browser::focus;
+use crate::facts::forms::field::Filled;
 use crate::facts::forms::presets::PRESETS;
 use crate::facts::forms::{Field, Value, settings};
 use crate::lab::actions::row;
@@ -51,9 +52,15 @@ pub(crate) fn ChooseForm(props: &Props) -> Html {
         .collect();
     let onsubmit = {
         let (dispatch, before, fields, mistake) = (dispatch.clone(), before.clone(), fields.clone(), mistake.clone());
+        let setup = Rc::clone(&props.setup);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            let difference = difference(&before, &fields, *mistake);
+            let wanted = match settings::read(&Filled(&fields), &setup.raft) {
+                Ok(wanted) => wanted,
+                Err(why) => return dispatch.emit(NoticeAction::Complain(About::Command, why).into()),
+            };
+
+            let difference = difference(&before, &settings::of(&wanted), *mistake);
             dispatch.emit(if difference == Default::default() {
                 let words = "Both clusters would be the same. Change at least one setting.";
                 NoticeAction::Complain(About::Command, words.to_owned()).into()
@@ -66,7 +73,7 @@ pub(crate) fn ChooseForm(props: &Props) -> Html {
         <aside class="panel inspector open filled" aria-label="Inspector">
             <form class="sheet-form choose" aria-labelledby="choose-title" {onsubmit}>
                 <div class="head"><h2 id="choose-title" tabindex="-1">{ "Compare with" }</h2></div>
-                <p class="muted">{ "A second cluster, B, runs beside this one. It has the same seed and gets the same commands." }</p>
+                <p class="muted">{ "A second cluster, B, runs beside this one. It has the same seed and gets the same actions." }</p>
                 <div class="actions">{ for presets }</div>
                 <h3>{ "Or choose the settings of B" }</h3>
                 <div class="row">
