@@ -8,8 +8,10 @@ use crate::browser::picture::Drawing;
 use crate::browser::{document, files, picture};
 use crate::common::logs;
 use crate::common::share::{JSON, save_run, save_text, tell};
+use crate::lab::comparison::words::sides;
 use crate::lab::story::foot::said;
-use crate::state::{About, Dispatch, NoticeAction, PanelAction, State, Told, latest, on, use_dispatch};
+use crate::picture::stage::meter::draw_meter;
+use crate::state::{About, Dispatch, NoticeAction, PanelAction, Side, State, Told, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 use crate::widgets::seconds;
 
@@ -99,20 +101,37 @@ fn save(what: What, dispatch: &Dispatch, state: &State) {
     }
 }
 
-/// Returns the picture of this moment as SVG: the sentence, the cluster, the logs and an open diagram.
-fn drawn(state: &State) -> Option<String> {
+/// Returns the picture of this moment as SVG: the sentence with its meter, the cluster, the logs and an open diagram. In a
+/// comparison, it shows the chosen cluster.
+fn drawn(page: &State) -> Option<String> {
+    let (state, side) = (&page.shown(), page.panels.side);
     let now = seconds(state.playback.now);
-    let (heading, sentence) = match state.place.lesson() {
-        Some(lesson) => (format!("{} · {now}", lesson.file.title), lesson.shown().map(|beat| lesson.plain(&beat.says))),
+    let (heading, sentence, meter) = match state.place.lesson() {
+        Some(lesson) => {
+            (format!("{} · {now}", lesson.file.title), lesson.shown().map(|beat| lesson.plain(&beat.says)), None)
+        }
         None => {
-            let sentence = sentence(state, &now);
-            (now, sentence)
+            let heading = compared_cluster(page).map_or_else(|| now.clone(), |cluster| format!("{cluster} · {now}"));
+            (heading, sentence(state, &now), Told::of(state).meter.as_ref().map(draw_meter))
         }
     };
-    let copy = |selector| Drawing::of(&document().query_selector(selector).ok()??).ok().filter(|it| it.width > 0.0);
-    let logs = state.place.has_logs().then(|| logs::saved::draw(&state.run.view));
-    let parts = Vec::from_iter([copy("#cluster .stage"), logs, copy(".space-time .diagram")].into_iter().flatten());
-    picture::svg(&heading, &sentence.unwrap_or_default(), &parts).ok()
+
+    let copy =
+        |selector: &str| Drawing::of(&document().query_selector(selector).ok()??).ok().filter(|it| it.width > 0.0);
+    let ring = copy(&format!("#{} .stage", side.id("cluster")));
+    let logs = state.place.has_logs().then(|| logs::saved::draw(state));
+    // The diagram always shows cluster A.
+    let diagram = if side == Side::B { None } else { copy(".space-time .diagram") };
+
+    let parts = Vec::from_iter([ring, logs, diagram].into_iter().flatten());
+    picture::svg(&heading, &sentence.unwrap_or_default(), meter.as_ref(), &parts).ok()
+}
+
+/// Names the chosen cluster of a comparison, with its own settings.
+fn compared_cluster(state: &State) -> Option<String> {
+    let [a, b] = sides(&state.run.setup.raft, &state.run.other.as_ref()?.state.run.setup.raft);
+    let side = state.panels.side;
+    Some(format!("{}: {}", side.title("Cluster"), if side == Side::B { b } else { a }))
 }
 
 /// Returns a broken rule, or else the latest sentence of the story, with its time if that isn't `now`.

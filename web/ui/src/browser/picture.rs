@@ -48,15 +48,21 @@ const TYPE: f64 = 22.0;
 /// Parts are centred within this height, at most.
 const CENTRED_MAX: f64 = 700.0;
 
-/// Returns the `drawn` parts side by side as SVG text, below a `heading` and a sentence.
+/// Returns the `drawn` parts side by side as SVG text, below a `heading`, a sentence and its `meter`.
 ///
 /// # Errors
 ///
 /// If the browser cannot draw.
-pub(crate) fn svg(heading: &str, sentence: &str, drawn: &[Drawing]) -> Result<String, JsValue> {
+pub(crate) fn svg(
+    heading: &str,
+    sentence: &str,
+    meter: Option<&Drawing>,
+    drawn: &[Drawing],
+) -> Result<String, JsValue> {
     let colours = Colours::new()?;
     let tallest = drawn.iter().map(|part| part.height).fold(0.0, f64::max);
     let width = drawn.iter().map(|part| part.width + GAP).sum::<f64>() + GAP;
+    let width = width.max(meter.map_or(0.0, |meter| meter.width + 2.0 * GAP));
     let body = style(&document().body().ok_or(JsValue::NULL)?.into())?;
     let (ink, family) = (body.get_property_value("color")?, body.get_property_value("font-family")?);
     // A file lacks the typeface of the page, so its lines are measured without it.
@@ -75,6 +81,11 @@ pub(crate) fn svg(heading: &str, sentence: &str, drawn: &[Drawing]) -> Result<St
         inside += &format!(
             "<text x=\"{GAP}\" y=\"{top}\" fill=\"{ink}\" font-size=\"{TYPE}\" font-weight=\"600\">{line}</text>"
         );
+    }
+    if let Some(Drawing { height, svg, .. }) = meter {
+        top += GAP / 2.0;
+        inside += &format!("<g transform=\"translate({GAP} {top})\" fill=\"{ink}\">{svg}</g>");
+        top += height;
     }
     top += GAP;
     let mut x = GAP;

@@ -9,7 +9,7 @@ use super::marks::Marks;
 use super::scene::{Detail, Scene};
 use super::window::Window;
 use crate::browser::picture::Drawing;
-use crate::state::{Selection, latest};
+use crate::state::{Selection, State};
 use raftarium_sim::notation::cluster::last_index;
 
 /// Longer logs continue in another block below. All sizes are in pixels.
@@ -21,8 +21,8 @@ const BLOCK_GAP: usize = 8;
 const COMMAND_MAX: usize = 24;
 
 /// Draws all entries of all servers at the displayed moment. Texts take the colour of the surrounding picture.
-pub(crate) fn draw(view: &View) -> Drawing {
-    draw_with(view, &Marks::of(&latest()))
+pub(crate) fn draw(state: &State) -> Drawing {
+    draw_with(&state.run.view, &Marks::of(state))
 }
 
 fn draw_with(view: &View, marks: &Marks) -> Drawing {

@@ -1,9 +1,11 @@
 //! The majority meter: a place for each voter, which fills with a name when that server is counted.
 
+use raftarium_sim::chart::escape;
 use raftarium_sim::core::quorum::majority;
 use raftarium_sim::story::{Group, Meter};
 use yew::prelude::*;
 
+use crate::browser::picture::Drawing;
 use crate::picture::words::{Word, Words};
 use crate::widgets::term;
 
@@ -41,6 +43,50 @@ pub(super) fn MajorityMeter(Props { meter, words }: &Props) -> Html {
             <div>{ for rows }</div>
         </div>
     }
+}
+
+/// Draws the meter for a saved picture, with a line for each row. Its shapes take the colour of the picture's text.
+pub(crate) fn draw_meter(meter: &Meter) -> Drawing {
+    // All sizes are in pixels. A place is as wide as a row is high.
+    const PLACE: usize = 34;
+    const LETTER: usize = 8;
+    const GOAL: usize = 14;
+    const RESULT: usize = 230;
+
+    let rows = meter.rows();
+    let label = |name: Option<&str>| match name {
+        Some(name) if meter.rival.is_none() => format!("{}, {name} voters", meter.label),
+        name => name.unwrap_or(&meter.label).to_owned(),
+    };
+    let left = LETTER * rows.iter().map(|(name, _)| label(*name).chars().count() + 1).max().unwrap_or(0);
+
+    let (mut svg, mut width) = (String::new(), 0);
+    for (row, (name, group)) in rows.iter().enumerate() {
+        let y = row * PLACE + PLACE / 2;
+        let text = |x: usize, anchor: &str, words: &str| {
+            format!(r#"<text x="{x}" y="{}" font-size="14" text-anchor="{anchor}">{}</text>"#, y + 5, escape(words))
+        };
+        svg += &text(0, "start", &label(*name));
+
+        let mut x = left;
+        for place in (0..group.voters).filter(|_| group.voters <= PLACES_MAX) {
+            let (middle, counted) = (x + PLACE / 2, group.counted.get(place));
+            let opacity = if counted.is_some() { 0.25 } else { 0.07 };
+            svg += &format!(r#"<circle cx="{middle}" cy="{y}" r="15" fill-opacity="{opacity}"/>"#);
+            svg.extend(counted.map(|server| text(middle, "middle", &server.to_string())));
+            x += PLACE;
+
+            if place + 1 == group.needed {
+                svg += &format!(r#"<rect x="{}" y="{}" width="2" height="30"/>"#, x + GOAL / 2 - 1, y - 15);
+                x += GOAL;
+            }
+        }
+
+        let (counted, Group { voters, needed, .. }) = (group.counted.len(), group);
+        svg += &text(x + LETTER, "start", &format!("{counted} of {voters}, and a {} is {needed}", group.goal()));
+        width = width.max(x + RESULT);
+    }
+    Drawing { width: width as f64, height: (rows.len() * PLACE) as f64, svg }
 }
 
 const fn is_reached(group: &Group) -> bool {
@@ -154,6 +200,8 @@ mod tests {
         let meter = Meter { rival, ..votes(4, "votes for S4", vec![group(&[4, 5], 5, 3)]) };
 
         assert_eq!(Vec::from_iter(meter.rows().iter().filter_map(|(name, _)| *name)), ["votes for S2", "votes for S4"]);
+        let drawn = draw_meter(&meter).svg;
+        assert!([">votes for S2<", ">S5<", ">2 of 5, and a majority is 3<"].iter().all(|text| drawn.contains(text)));
         assert_eq!(
             description(&meter, &Words::default()),
             "votes for S2: 1 of 5 (S2). The majority of 3 is not reached. \

@@ -3,7 +3,7 @@
 //! The style sheet gives them a box whose size doesn't depend on them, so the picture below never moves. A sentence
 //! that is too long for the box gets a smaller type.
 
-mod meter;
+pub(crate) mod meter;
 
 use raftarium_sim::story::Meter;
 use web_sys::Element;
