@@ -105,7 +105,7 @@ pub enum PlanError {
     },
     /// The plan would stop writes.
     #[error(
-        "writes would stop: {reachable} {} could be reached, but the cluster needs {needed}",
+        "writes would stop: during the plan, only {reachable} {} could be reached, but the cluster needs {needed}",
         if *reachable == 1 { "voter" } else { "voters" }
     )]
     WouldStop {

@@ -112,13 +112,17 @@ test("comparisons work with the keyboard, and report invalid settings", async (t
   await strip(page).waitFor();
   assert.match(await card(page, "B").innerText(), /PreVote on, Heartbeat interval: 20 ms|Heartbeat interval: 20 ms, PreVote on/);
 
-  // No difference is known yet, so the page searches for the first one.
-  await strip(page).getByRole("button", { name: "Go to the first difference" }).press("Enter");
+  // Both clusters elect the same leader, which is no difference. Only an isolated server shows the effect of PreVote.
+  const search = strip(page).getByRole("button", { name: "Go to the first difference" });
+  await search.press("Enter");
+  await person.reported("both clusters have the same elections and commits");
+  await person.seek(1_000);
+  await person.say("isolate S4");
+  await search.press("Enter");
   await eventually("there is a difference", async () => /First difference:/.test(await strip(page).innerText()));
   const [a, b] = [side(page, "A"), side(page, "B")];
-  await person.shortcut("ArrowLeft");
-  assert.deepEqual(await a.servers(), await b.servers(), "both clusters are equal before the first difference");
+  assert.deepEqual([await terms(a), await terms(b)], [2, 1]);
   await card(page, "A").getByRole("button", { name: "Keep A" }).press("Enter");
   await strip(page).waitFor({ state: "detached" });
-  await eventually("the address has no comparison any more", () => page.url().endsWith("#seed=42&servers=5"));
+  await eventually("the address has no comparison any more", () => !page.url().includes("&with="));
 });

@@ -245,3 +245,16 @@ test("a frame can be copied without the clipboard of HTTPS", async (t) => {
   await page.getByText(/^Frame copied/).first().waitFor();
   assert.match(await page.evaluate(() => globalThis.realClipboard.readText()), /^<iframe src=".*view=embed/);
 });
+
+test("a picture of a comparison has the chosen cluster with its meter", async (t) => {
+  const met = await meet(visit, t, "#seed=42&with=pre_vote:true,leader_stickiness:true&at=1000");
+  await met.person.say("Start an election on S4");
+  await met.person.reach(1_500);
+  await met.person.button("Write").click();
+  await met.person.reach(1_600);
+  await met.person.button("Inspect B").click();
+
+  const svg = (await save(met, /^Picture .SVG/)).bytes.toString();
+  for (const words of ["Cluster B: PreVote on", "x=1 is committed", "and a majority is 3"]) assert.ok(svg.includes(words), words);
+  assert.ok(!svg.includes("term 2"), "only A has had a second election");
+});

@@ -50,3 +50,13 @@ test("a reader sees the sender's event, card, answer and note, and can pass them
     await eventually("the address loses the note", () => reader.page.url().endsWith("&why=NotCommitted-entry-1-2"));
   }
 });
+
+test("the address has the open reason of the sentence", async (t) => {
+  const { page } = await meet(visit, t);
+  await page.locator(".panel.story").getByRole("button", { name: /^Why/ }).click();
+  await eventually("the address has the reason", () => page.url().includes("&reason="));
+
+  const { page: reader } = await meet(visit, t, new URL(page.url()).hash);
+  const reason = (its) => its.getByRole("region", { name: "Reason" }).innerText();
+  assert.equal(await reason(reader), await reason(page));
+});

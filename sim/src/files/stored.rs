@@ -2,13 +2,15 @@
 
 use alloc::boxed::Box;
 use alloc::string::String;
+use alloc::vec::Vec;
 
 use raftarium_core::Instant;
 
+use crate::files::share::aims::{self, Aimed};
 use crate::files::share::found::{Found, Moment};
 use crate::files::share::likeness::{self, Comparison, Likeness};
 use crate::files::share::trace::{self, Saved};
-use crate::files::share::{ShareError, Shared, file, packed, plain, repair};
+use crate::files::share::{ShareError, Shared, file, packed, plain, repair, unpacked_text};
 use crate::model::run::{RUN_END, RunError};
 use crate::model::run_check::RunCheck;
 use crate::model::trace::Record;
@@ -32,6 +34,9 @@ use crate::model::trace::Record;
 pub struct Stored {
     /// The run, with the view to open.
     pub shared: Shared,
+    /// The actions of a comparison that have other commands in its second cluster.
+    #[doc(hidden)]
+    pub aims: Vec<Aimed>,
     found: Option<Found>,
     trace: Option<Box<Saved>>,
     is_link: bool,
@@ -48,7 +53,7 @@ impl Stored {
     #[must_use]
     pub fn new(shared: Shared, check: Option<RunCheck>) -> Self {
         let found = check.map(|check| Found { check: Some(check.into()), hash: None, finding: None });
-        Self { shared, found, trace: None, is_link: false }
+        Self { shared, aims: Vec::new(), found, trace: None, is_link: false }
     }
 
     /// Plays a run up to `until`, and combines it with the check of that time.
@@ -73,8 +78,8 @@ impl Stored {
     fn from_intact_link(text: &str) -> Result<Self, ShareError> {
         let shared = Shared::from_intact_link(text)?;
         let packed = plain::parts(text).find_map(|part| part.strip_prefix("run="));
-        let found = packed.map_or(Ok(None), Found::in_packed)?;
-        Ok(Self { shared, found, trace: None, is_link: true })
+        let json = packed.map(unpacked_text).transpose()?.unwrap_or_default();
+        Ok(Self { shared, aims: aims::in_json(&json), found: Found::in_json(&json), trace: None, is_link: true })
     }
 
     /// Reads the JSON text of a run, a replay file or a trace. The run of a trace ends with the trace.
@@ -97,7 +102,7 @@ impl Stored {
     ///
     /// If the text is neither a run nor a replay file.
     pub fn from_run_json(text: &str) -> Result<Self, ShareError> {
-        Ok(Self { found: Found::in_json(text), ..Shared::from_json(text)?.into() })
+        Ok(Self { aims: aims::in_json(text), found: Found::in_json(text), ..Shared::from_json(text)?.into() })
     }
 
     /// Returns the link, beginning with `#`. A link that has only a seed and a number of servers has no check.
@@ -106,7 +111,7 @@ impl Stored {
     ///
     /// If the run is too long for a link.
     pub fn to_link(&self) -> Result<String, ShareError> {
-        Ok(plain::link(&self.shared, &plain::name(&self.shared, self.found.as_ref())?))
+        Ok(plain::link(&self.shared, &plain::name(&self.shared, self.found.as_ref(), &self.aims)?))
     }
 
     /// Like [`to_link`](Self::to_link), but even a run without commands keeps its check.
@@ -118,13 +123,13 @@ impl Stored {
         if self.found.is_none() {
             return self.to_link();
         }
-        Ok(plain::link(&self.shared, &packed(&self.shared, self.found.as_ref())?))
+        Ok(plain::link(&self.shared, &packed(&self.shared, self.found.as_ref(), &self.aims)?))
     }
 
     /// Returns the JSON text for a file, without the events of a trace.
     #[must_use]
     pub fn to_json(&self) -> String {
-        file::whole(&self.shared, self.found.as_ref())
+        file::whole(&self.shared, self.found.as_ref(), &self.aims)
     }
 
     /// Returns the check, if the run has one.
@@ -190,6 +195,6 @@ impl Stored {
             None => self.found.clone(),
         };
         let shared = Shared { until: self.shared.until, ending: self.shared.ending.clone(), ..shared };
-        Self { shared, found, trace: None, is_link: self.is_link }
+        Self { shared, aims: self.aims.clone(), found, trace: None, is_link: self.is_link }
     }
 }

@@ -17,7 +17,8 @@ const DOWN: Duration = Duration::from_millis(500);
 const REPEAT: Duration = Duration::from_millis(200);
 
 /// The goal of an operator.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub enum Goal {
     /// The cluster has these members.
     Members(Membership),

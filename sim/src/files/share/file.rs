@@ -7,6 +7,7 @@ use raftarium_core::Instant;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
+use super::aims::Aimed;
 use super::found::Found;
 use super::{RUN_END, ShareError, Shared};
 use crate::model::command::Timed;
@@ -30,9 +31,11 @@ struct Said<'a> {
     with: Option<&'a Difference>,
     #[serde(skip_serializing_if = "Option::is_none")]
     found: Option<&'a Found>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    aims: &'a [Aimed],
 }
 
-/// The fields that are read. [`Found`] reads `found`.
+/// The fields that are read. [`Stored`](crate::Stored) keeps `found` and `aims`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Read {
@@ -44,29 +47,38 @@ struct Read {
     with: Option<Difference>,
     #[serde(default, rename = "found")]
     _found: IgnoredAny,
+    #[serde(default, rename = "aims")]
+    _aims: Vec<Aimed>,
 }
 
-fn write(shared: &Shared, at: Option<Instant>, with: Option<&Difference>, found: Option<&Found>) -> String {
+fn write(
+    shared: &Shared,
+    at: Option<Instant>,
+    with: Option<&Difference>,
+    found: Option<&Found>,
+    aims: &[Aimed],
+) -> String {
     let Shared { run: Run { setup, commands }, until, ending, .. } = shared;
-    let said = Said { world: World::of(setup), commands, at, until: *until, ending: ending.as_ref(), with, found };
+    let said =
+        Said { world: World::of(setup), commands, at, until: *until, ending: ending.as_ref(), with, found, aims };
     serde_json::to_string(&said).unwrap_or_default()
 }
 
 /// Returns the JSON text of `shared`, without the time to show and the comparison.
-pub(super) fn without_moment(shared: &Shared, found: Option<&Found>) -> String {
-    write(shared, None, None, found)
+pub(super) fn without_moment(shared: &Shared, found: Option<&Found>, aims: &[Aimed]) -> String {
+    write(shared, None, None, found, aims)
 }
 
 /// Returns the JSON text for a file.
-pub(crate) fn whole(shared: &Shared, found: Option<&Found>) -> String {
-    write(shared, shared.at, shared.with.as_ref(), found)
+pub(crate) fn whole(shared: &Shared, found: Option<&Found>, aims: &[Aimed]) -> String {
+    write(shared, shared.at, shared.with.as_ref(), found, aims)
 }
 
 impl Shared {
     /// Returns the JSON text for a file.
     #[must_use]
     pub fn to_json(&self) -> String {
-        whole(self, None)
+        whole(self, None, &[])
     }
 
     /// Reads the JSON text of a file: a run with `world` and `commands`.
@@ -76,7 +88,7 @@ impl Shared {
     /// If the text is not a valid run. The error has the reason, the position and the allowed values.
     pub fn from_json(text: &str) -> Result<Self, ShareError> {
         let read: Read = serde_json::from_str(text).map_err(|error| ShareError::Json { reason: error.to_string() })?;
-        let Read { world: Some(world), commands: Some(commands), at, until, ending, with, _found } = read else {
+        let Read { world: Some(world), commands: Some(commands), at, until, ending, with, .. } = read else {
             return Err(ShareError::NoRun);
         };
         let setup = world.setup().map_err(ShareError::Setup)?;

@@ -5,7 +5,6 @@ use alloc::string::String;
 use raftarium_core::Instant;
 use serde::{Deserialize, Serialize};
 
-use super::{ShareError, unpacked_text};
 use crate::model::run_check::RunCheck;
 
 /// The parts of `found` that tell whether a run has changed. All released versions ignore this field.
@@ -37,11 +36,6 @@ impl Found {
     pub(crate) fn in_json(text: &str) -> Option<Self> {
         let found = serde_json::from_str::<Top>(text).ok()?.found?;
         (found.check.is_some() || found.hash.is_some()).then_some(found)
-    }
-
-    /// Reads the field from the value of `run=` in a link.
-    pub(crate) fn in_packed(value: &str) -> Result<Option<Self>, ShareError> {
-        Ok(Self::in_json(&unpacked_text(value)?))
     }
 
     pub(crate) fn check(&self) -> Option<RunCheck> {

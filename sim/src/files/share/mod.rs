@@ -15,6 +15,8 @@
 //! [`Stored`](crate::Stored) also reads and writes the check of a run, which tells whether this version plays it
 //! differently.
 
+#[doc(hidden)]
+pub mod aims;
 mod error;
 pub(crate) mod file;
 pub(crate) mod found;
@@ -40,6 +42,7 @@ use crate::timeline::compare::Difference;
 use crate::trial::Trial;
 use crate::trial::ending::Ending;
 
+use aims::Aimed;
 pub use error::ShareError;
 use found::Found;
 
@@ -112,7 +115,7 @@ impl Shared {
                 // The faults that the page goes on to repeat. The run has their commands so far.
                 "repeat" => repeat.replace(()).is_some(),
                 // The viewpoint of the page. It changes nothing in the run.
-                "event" | "side" | "select" | "why" | "asked" | "note" => false,
+                "event" | "side" | "select" | "why" | "asked" | "reason" | "note" => false,
                 _other => return Err(ShareError::Unknown { given: short(part) }),
             };
             if taken || packed.is_some() && (seed.is_some() || servers.is_some()) {
@@ -147,13 +150,13 @@ impl Shared {
     ///
     /// If the run is too long for a link.
     pub fn to_name(&self) -> Result<String, ShareError> {
-        plain::name(self, None)
+        plain::name(self, None, &[])
     }
 }
 
 /// Returns the part `run=…` of a link.
-pub(crate) fn packed(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
-    let text = file::without_moment(shared, found);
+pub(crate) fn packed(shared: &Shared, found: Option<&Found>, aims: &[Aimed]) -> Result<String, ShareError> {
+    let text = file::without_moment(shared, found, aims);
     if text.len() > TEXT_MAX {
         return Err(ShareError::TooLong { given: text.len(), max: TEXT_MAX });
     }
@@ -163,7 +166,7 @@ pub(crate) fn packed(shared: &Shared, found: Option<&Found>) -> Result<String, S
 }
 
 /// Returns the JSON text in the value of `run=`.
-fn unpacked_text(value: &str) -> Result<String, ShareError> {
+pub(crate) fn unpacked_text(value: &str) -> Result<String, ShareError> {
     let (given, packed) = value.split_once('.').unwrap_or((value, ""));
     if plain::number(given) != Some(VERSION.into()) {
         return Err(ShareError::Version { given: short(given) });

@@ -5,6 +5,7 @@ use alloc::string::String;
 
 use raftarium_core::Instant;
 
+use super::aims::Aimed;
 use super::found::Found;
 use super::{RUN_END, ShareError, Shared, packed, short};
 use crate::model::run::Run;
@@ -39,12 +40,12 @@ pub(crate) fn link(shared: &Shared, name: &str) -> String {
 }
 
 /// Returns the part of a link that contains the run. People edit `seed=…` by hand, so that form has no check.
-pub(crate) fn name(shared: &Shared, found: Option<&Found>) -> Result<String, ShareError> {
+pub(crate) fn name(shared: &Shared, found: Option<&Found>, aims: &[Aimed]) -> Result<String, ShareError> {
     let Shared { run: Run { setup, commands }, until, ending, .. } = shared;
     let Setup { seed, servers, .. } = *setup;
     let is_usual = *setup == Setup { seed, servers, ..Setup::default() };
-    if is_usual && commands.is_empty() && until.is_none() && ending.is_none() {
+    if is_usual && commands.is_empty() && aims.is_empty() && until.is_none() && ending.is_none() {
         return Ok(format!("seed={seed}&servers={servers}"));
     }
-    packed(shared, found)
+    packed(shared, found, aims)
 }

@@ -168,7 +168,8 @@ fn action(key: &str, focus: Focus, state: &State) -> Option<Action> {
                     .then_some(PanelAction::Select(Selection::Server(NodeId(digit))).into());
             }
             let subject = Subject::of(state.panels.selection);
-            let found = with_scene(state, |scene| by_key(scene, subject, key));
+            // A key such as `c` crashes or restarts the server, as its card in the chosen cluster says.
+            let found = with_scene(&state.shown(), |scene| by_key(scene, subject, key));
             // Without a better question, `w` asks for the missing leader. If there is one, the answer says so.
             let no_leader = || Action::from(PanelAction::Why(Question { asks: Asks::NoLeader, about: Thing::Cluster }));
             let found = found.map(|(verb, subject)| action_of(state, verb, subject));

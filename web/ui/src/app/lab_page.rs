@@ -64,7 +64,7 @@ pub(super) fn LabPage(Props { state, calm }: &Props) -> Html {
     let (dispatch, shape) = (use_dispatch(), use_shape());
     let told = use_memo(state.panel_version, |_| story::Props::of(calm));
     let said = use_memo(state.panel_version, |_| foot::said(calm));
-    let first = use_memo(state.panel_version, |_| first::Props::of(&calm.shown()));
+    let first = use_memo(state.panel_version, |_| first::Props::of(calm));
     let RingAndLogs { ring, logs } = use_ring_and_logs(state, calm);
     let now = state.playback.now.as_micros().to_string();
 

@@ -1,9 +1,9 @@
 //! The actions of the buttons that the lab and the challenges share. Each one chooses its servers and its client itself.
 
 use raftarium_sim::core::NodeId;
-use raftarium_sim::core::quorum::VoteResult;
-use raftarium_sim::{Command, Op, Order, View};
+use raftarium_sim::{Command, Op, View};
 
+use crate::facts::aims;
 use crate::facts::clients::{first_free, waiting};
 use crate::facts::names::leader;
 use crate::state::{Action, RunAction};
@@ -20,41 +20,14 @@ pub(crate) fn crash_leader(view: &View) -> Option<Action> {
     Some(RunAction::Do(Command::Crash { server: leader(view)?.id }).into())
 }
 
-/// Cuts off the leader, with as many voters as the majority can spare. Crashed and paused voters go with it first, so the
-/// other side can elect a leader whenever enough servers run. `None` with fewer than two voters.
+/// `None` with fewer than two voters.
 pub(crate) fn split(view: &View) -> Option<Action> {
-    let leader = leader(view);
-    let membership = leader.map_or_else(|| view.status().membership, |leader| leader.membership.clone());
-    let leader = leader.map(|leader| leader.id);
-    let mut voters = membership.all();
-    voters.retain(|id| membership.is_voter(*id));
-    if voters.len() < 2 {
-        return None;
-    }
-
-    // The running voters follow the leader around the ring, so that each side is one region of the picture.
-    let runs =
-        |id: NodeId| view.servers.iter().any(|server| server.id == id && server.role.is_some() && !server.paused);
-    voters.order_by_key(|id| (runs(*id), Some(*id) < leader));
-
-    let mut side = Vec::from_iter(leader);
-    for &voter in voters.iter().filter(|voter| Some(**voter) != leader) {
-        let is_spare = membership.vote_result(|id| Some(id != voter && !side.contains(&id))) == VoteResult::Won;
-        if is_spare {
-            side.push(voter);
-        }
-    }
-
-    // Two voters can spare nobody.
-    if side.is_empty() {
-        side.push(voters[0]);
-    }
-    side.sort_unstable();
-    Some(RunAction::Do(Command::Partition { groups: vec![side] }).into())
+    Some(RunAction::Do(aims::split(view)?).into())
 }
 
 #[cfg(test)]
 mod tests {
+    use raftarium_sim::core::quorum::VoteResult;
     use raftarium_sim::core::{Change, Membership, Role, Term, Transition};
 
     use super::*;

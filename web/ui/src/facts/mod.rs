@@ -1,5 +1,6 @@
 //! Facts about a run: summaries, names and forms. They are plain data, and know nothing of the page.
 
+pub(crate) mod aims;
 pub(crate) mod branches;
 pub(crate) mod causes;
 pub(crate) mod chronicle;
@@ -17,6 +18,7 @@ pub(crate) mod mistaken;
 pub(crate) mod names;
 pub(crate) mod numbering;
 pub(crate) mod overwritten;
+pub(crate) mod parting;
 pub(crate) mod path;
 pub(crate) mod pointed;
 pub(crate) mod progress;

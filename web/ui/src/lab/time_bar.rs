@@ -24,7 +24,7 @@ pub(crate) fn time_bar(state: &State, calm: &State) -> Html {
     html! {
         <section class={classes!("panel", "time", calm.playback.playing.then_some("plays"))} id="time" aria-label="Time">
             <Controls ..Props::of(calm) />
-            <Timeline parting={state.run.other.as_ref().and_then(|other| other.parting()).map(|parting| parting.at)} now={state.playback.now} end={state.playback.end} playing={state.playback.playing} chronicle={Rc::clone(&state.run.digest.chronicle)} branches={Rc::clone(&state.run.branches)} />
+            <Timeline parting={state.run.other.as_ref().and_then(|other| other.parting())} now={state.playback.now} end={state.playback.end} playing={state.playback.playing} chronicle={Rc::clone(&state.run.digest.chronicle)} branches={Rc::clone(&state.run.branches)} />
         </section>
     }
 }

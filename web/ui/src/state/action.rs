@@ -44,6 +44,7 @@ impl Action {
                 RunAction::Ask { .. }
                     | RunAction::Do(_)
                     | RunAction::DoAll(_)
+                    | RunAction::Aim(..)
                     | RunAction::SetChaos(Some(_))
                     | RunAction::CutOrHeal(..)
                     | RunAction::SplitVote

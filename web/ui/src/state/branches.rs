@@ -5,9 +5,11 @@ use std::rc::Rc;
 use raftarium_sim::BranchId;
 use raftarium_sim::core::Instant;
 
+use crate::facts::aims::Aimed;
 use crate::facts::branches::Branches;
 use crate::facts::digest::{Digest, Mark};
 use crate::state::LiveRun;
+use crate::state::lab::tools::journal::Journal;
 
 /// The data of an inactive branch.
 #[derive(Clone)]
@@ -17,6 +19,8 @@ pub(crate) struct Kept {
     read: usize,
     pub(super) together: Rc<Vec<(Instant, Instant)>>,
     pub(super) turns: Rc<Vec<Instant>>,
+    pub(super) aims: Rc<Vec<Aimed>>,
+    pub(super) journal: Rc<Journal>,
 }
 
 impl LiveRun {
@@ -25,21 +29,39 @@ impl LiveRun {
         let kept = Rc::make_mut(&mut self.kept);
         let found = match kept.iter().position(|kept| kept.id == id) {
             Some(position) => kept.swap_remove(position),
-            None => Kept { id, digest: Rc::default(), read: 0, together: Rc::default(), turns: Rc::default() },
+            None => Kept {
+                id,
+                digest: Rc::default(),
+                read: 0,
+                together: Rc::default(),
+                turns: Rc::default(),
+                aims: Rc::default(),
+                journal: Rc::default(),
+            },
         };
 
         self.digest = found.digest;
         self.read = found.read;
         self.together = found.together;
         self.turns = found.turns;
+        self.aims = found.aims;
+        self.journal = found.journal;
         self.undone = false;
     }
 
     /// Returns the data of the active branch.
     pub(crate) fn kept_here(&self) -> Kept {
-        let Self { digest, read, together, turns, .. } = self;
+        let Self { digest, read, together, turns, aims, journal, .. } = self;
         let id = self.timeline.borrow().branch();
-        Kept { id, digest: Rc::clone(digest), read: *read, together: Rc::clone(together), turns: Rc::clone(turns) }
+        Kept {
+            id,
+            digest: Rc::clone(digest),
+            read: *read,
+            together: Rc::clone(together),
+            turns: Rc::clone(turns),
+            aims: Rc::clone(aims),
+            journal: Rc::clone(journal),
+        }
     }
 
     /// Stores `left` if another branch is active now. Returns whether it did.

@@ -82,6 +82,7 @@ pub(crate) use told::Told;
 pub(crate) use viewpoint::Viewpoint;
 pub(crate) use visitor::{Visitor, VisitorAction};
 
+use crate::facts::aims::Aimed;
 pub(crate) use crate::facts::ease::Ease;
 pub(crate) use crate::facts::pointed::Pointed;
 pub(crate) use crate::facts::selection::{Entry, Selection};
@@ -140,6 +141,11 @@ impl State {
     ///
     /// If a command of the run is invalid.
     pub(crate) fn open(shared: Shared, playing: bool) -> Result<Self, RunError> {
+        Self::open_with_aims(shared, Vec::new(), playing)
+    }
+
+    /// Like [`open`](Self::open), for a stored comparison with aimed actions.
+    fn open_with_aims(shared: Shared, aims: Vec<Aimed>, playing: bool) -> Result<Self, RunError> {
         let with = shared.with;
         let mut timeline = Timeline::replay(shared.run)?;
         if let Some(at) = shared.at {
@@ -147,6 +153,7 @@ impl State {
             timeline.seek(at.min(address::AHEAD_MAX));
         }
         let mut state = Self::of(timeline, playing && shared.at.is_none());
+        state.run.aims = Rc::new(aims);
         if let Some(Err(error)) = with.map(|with| state.compare(with)) {
             state.complain(About::Address, format!("The other run cannot be shown: {error}."));
         }

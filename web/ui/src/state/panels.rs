@@ -21,6 +21,7 @@ pub(crate) struct Panels {
     pub(crate) side: Side,
     /// The last question, with its answer.
     pub(crate) why: Option<Rc<Explained>>,
+    pub(crate) reason: Option<OpenReason>,
     /// The open form.
     pub(crate) sheet: Option<Rc<Sheet>>,
     pub(crate) menu: Option<Menu>,
@@ -37,6 +38,21 @@ pub(crate) struct Panels {
     pub(crate) request_focus: u32,
     /// The client to preselect in the client form.
     pub(crate) ask_as: Option<ClientId>,
+}
+
+/// The open answer to the "Why?" of a sentence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct OpenReason {
+    /// The first record of the sentence's episode.
+    pub(crate) began: RecordId,
+    pub(crate) place: ReasonPlace,
+}
+
+/// The part of the page that shows a reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ReasonPlace {
+    Headline,
+    History,
 }
 
 /// A panel that takes the place of the inspector.
@@ -111,6 +127,8 @@ pub(crate) enum PanelAction {
     /// Returns to the time of the last question.
     WhyAgain,
     CloseWhy,
+    /// Opens the reason for a sentence, or closes the open one.
+    ShowReason(Option<OpenReason>),
     /// Opens a form in the inspector.
     Fill(Form),
     CloseForm,
@@ -151,6 +169,7 @@ impl Panels {
             pointed: Pointed::Nothing,
             side: Side::Only,
             why: None,
+            reason: None,
             sheet: None,
             menu: None,
             panel: None,

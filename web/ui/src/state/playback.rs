@@ -11,6 +11,7 @@ use raftarium_sim::{RUN_END, RecordId, Timeline};
 
 use crate::facts::digest::Digest;
 use crate::facts::jump::Jump;
+use crate::state::Operating;
 use crate::state::{LiveRun, Speed};
 
 /// The longest simulated time in which a jump looks for the next mark, and its steps.
@@ -146,7 +147,7 @@ impl Playback {
         match (self.speed, text) {
             (Speed::OneIn(parts), Text::Headline) => Duration::from_micros((real / parts).as_micros() as u64),
             _ => {
-                let (now, version, is_operating) = (self.now, run.version, run.operating.progress.is_running());
+                let (now, version, is_operating) = (self.now, run.version, Operating::of(run).progress.is_running());
                 let next_fault = run.next_fault(now.max(self.end));
                 run.on_stage(|clusters| {
                     self.pace.advance(Frame { clusters, text, now, real, version, next_fault, is_operating })

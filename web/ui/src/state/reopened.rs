@@ -42,10 +42,14 @@ impl LiveRun {
     /// Returns the run for a link or a file, with the time `at` and with its check.
     pub(crate) fn stored(&self, at: Option<Instant>) -> Stored {
         let (shared, check) = (self.shared(at), self.timeline.borrow().check());
-        match &self.reopened {
+        let mut stored = match &self.reopened {
             Some(it) => it.stored.continued(shared, check, || it.comparison.likeness == Likeness::Same),
             None => Stored::new(shared, check),
-        }
+        };
+
+        // A single cluster plays the same without them.
+        stored.aims = if self.other.is_some() { self.aims.to_vec() } else { Vec::new() };
+        stored
     }
 }
 

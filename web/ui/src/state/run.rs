@@ -12,6 +12,7 @@ use raftarium_sim::{
     TraceEvent, View, World, outlook,
 };
 
+use crate::facts::aims::{Aim, Aimed};
 use crate::facts::branches::Branches;
 use crate::facts::diagram::first_wrong;
 use crate::facts::digest::Digest;
@@ -20,7 +21,8 @@ use crate::facts::mistaken::Mistaken;
 use crate::facts::names::LinkState;
 use crate::state::foreign::script::tested::plain_sentence;
 use crate::state::lab::tools::Order;
-use crate::state::{Operating, Other, Scheduled, Side, branches, foreign, reopened};
+use crate::state::lab::tools::journal::Journal;
+use crate::state::{Other, Scheduled, Side, branches, foreign, reopened};
 use raftarium_sim::stage::Headline;
 use raftarium_sim::stage::pace::Cluster;
 use raftarium_sim::stage::speech::Cargo;
@@ -51,13 +53,16 @@ pub(crate) struct LiveRun {
     pub(super) together: Rc<Vec<(Instant, Instant)>>,
     /// The times of the commands that repeated faults have sent. Undo ignores them.
     pub(super) turns: Rc<Vec<Instant>>,
+    /// The actions that chose their servers by role, oldest first.
+    pub(super) aims: Rc<Vec<Aimed>>,
     /// Whether the last action was undone, and time has not moved since.
     pub(super) undone: bool,
     /// The random faults, if they are on.
     pub(crate) chaos: Option<Chaos>,
     /// The faults that come back.
     pub(crate) schedule: Rc<Vec<Scheduled>>,
-    pub(crate) operating: Rc<Operating>,
+    /// The work of the operator over time.
+    pub(super) journal: Rc<Journal>,
     /// The second cluster of a comparison.
     pub(crate) other: Option<Rc<Other>>,
     /// The findings, if the run is the recording of another Raft.
@@ -84,6 +89,8 @@ pub(crate) enum RunAction {
     Do(Command),
     /// Executes all commands now, or none of them.
     DoAll(Vec<Command>),
+    /// Executes the commands that each cluster gets from an aim and a pattern. See [`crate::facts::aims::resolve`].
+    Aim(Aim, Vec<Command>),
     /// Cuts a working link, or heals a cut one.
     CutOrHeal(NodeId, NodeId),
     /// Searches for commands that split the vote, and executes them.
@@ -152,7 +159,8 @@ impl LiveRun {
             undone: false,
             chaos: None,
             schedule: Rc::default(),
-            operating: Rc::default(),
+            aims: Rc::default(),
+            journal: Rc::default(),
             other: None,
             foreign: None,
             reopened: None,
@@ -162,7 +170,7 @@ impl LiveRun {
     }
 
     /// Returns this run, and then the second cluster of a comparison.
-    pub(super) fn clusters(&self) -> impl Iterator<Item = &Self> {
+    pub(crate) fn clusters(&self) -> impl Iterator<Item = &Self> {
         std::iter::once(self).chain(self.other.as_ref().map(|other| &other.state.run))
     }
 

@@ -42,6 +42,7 @@ impl State {
         let mut shown = Self { version: self.version, ..other.state.clone() };
         shown.panels = Panels { side: Side::Only, ..self.panels.clone() };
         shown.run.chaos = self.run.chaos;
+        shown.run.schedule = Rc::clone(&self.run.schedule);
         shown.playback.playing = self.playback.playing;
         shown
     }

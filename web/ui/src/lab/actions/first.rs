@@ -3,11 +3,11 @@
 use raftarium_sim::View;
 use yew::prelude::*;
 
-use crate::common::moves;
+use crate::facts::aims::{self, Aim};
 use crate::facts::names;
 use crate::facts::repairs::repairs;
-use crate::lab::actions::verbs::scene::with_scene;
-use crate::state::{About, Action, NoticeAction, State, latest, use_dispatch};
+use crate::lab::actions::verbs::scene::{aimed, with_scene};
+use crate::state::{About, Action, LiveRun, NoticeAction, State, latest, use_dispatch};
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
@@ -17,9 +17,12 @@ pub(crate) struct Props {
 
 impl Props {
     pub(crate) fn of(state: &State) -> Self {
-        let view = &state.run.view;
-        let has_faults = state.run.with_world(|world| !repairs(world, view).is_empty());
-        Self { has_leader: names::leader(view).is_some(), needs_healing: has_faults || !state.run.schedule.is_empty() }
+        let has_leader = |run: &LiveRun| names::leader(&run.view).is_some();
+        let has_faults = |run: &LiveRun| run.with_world(|world| !repairs(world, &run.view).is_empty());
+        Self {
+            has_leader: state.run.clusters().any(has_leader),
+            needs_healing: state.run.clusters().any(has_faults) || !state.run.schedule.is_empty(),
+        }
     }
 }
 
@@ -31,7 +34,7 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| {
             // The buttons may show an older moment.
-            dispatch.emit(act(&latest().shown()));
+            dispatch.emit(act(&latest()));
         })
     };
 
@@ -49,7 +52,7 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
                 type="button"
                 class={classes!("button", (!props.has_leader).then_some("idle"))}
                 title="The leader loses power"
-                onclick={press(|state| crash_leader(&state.run.view))}
+                onclick={press(|_| crash_leader())}
             >
                 { "Crash the leader" }
             </button>
@@ -77,12 +80,12 @@ pub(crate) fn write(state: &State) -> Action {
     with_scene(state, |scene| scene.write(None))
 }
 
-pub(super) fn crash_leader(view: &View) -> Action {
-    moves::crash_leader(view).unwrap_or_else(|| cannot("There is no leader now. Wait for an election."))
+pub(super) fn crash_leader() -> Action {
+    aimed(Aim::CrashLeader)
 }
 
 pub(crate) fn split(view: &View) -> Action {
-    moves::split(view).unwrap_or_else(|| cannot("A split needs at least two voters."))
+    if aims::split(view).is_some() { aimed(Aim::Split) } else { cannot(aims::NO_SPLIT) }
 }
 
 pub(crate) fn heal(state: &State) -> Action {
@@ -114,7 +117,7 @@ mod tests {
         for (servers, minority) in [(2, 1), (3, 1), (4, 1), (5, 2), (7, 3), (51, 25)] {
             let view = settled(servers).view();
 
-            let Action::Run(RunAction::Do(Command::Partition { groups })) = split(&view) else { panic!("{servers}") };
+            let Some(Command::Partition { groups }) = aims::split(&view) else { panic!("{servers}") };
 
             assert_eq!(groups[0].len(), minority);
             assert!(groups[0].contains(&names::leader(&view).expect("a leader after a second").id));
@@ -164,7 +167,7 @@ mod tests {
     #[test]
     fn heal_repairs_links_and_servers() {
         let state = pressed(after(start(), [at(1_000)]), |state| split(&state.run.view));
-        let state = pressed(state, |state| crash_leader(&state.run.view));
+        let state = pressed(state, |_| crash_leader());
         assert!(Props::of(&state).needs_healing);
 
         let state = pressed(state, heal);

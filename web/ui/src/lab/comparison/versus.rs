@@ -32,7 +32,7 @@ pub(crate) fn versus(dispatch: &Dispatch, state: &State) -> Html {
             <p class="outcome">
                 <strong>{ if state.playback.now < state.playback.end { format!("Up to {}: ", seconds(state.playback.now)) } else { String::new() } }{ outcome(&ours, &theirs) }</strong>{ " " }
                 if let Some(found) = other.parting() {
-                    { "First difference: " }{ time_link(dispatch, found.at) }
+                    { "First difference: " }{ time_link(dispatch, found) }
                 } else {
                     <button type="button" class="ask-why" onclick={on(dispatch, PlaybackAction::ToParting)}>{ "Go to the first difference" }</button>
                 }

@@ -12,13 +12,14 @@ use crate::common::words::untranslated_names;
 use crate::lab::story::reason::{Reason, use_asked};
 use crate::lab::story::{NOTHING_YET, Props};
 use crate::picture::stage::{Why, why_button};
+use crate::state::panels::ReasonPlace;
 use crate::state::{PanelAction, on, use_dispatch};
 use crate::widgets::{keyed, seconds};
 
 /// The last sentences, oldest first.
 #[component]
-pub(crate) fn History(Props { told, actions, .. }: &Props) -> Html {
-    let asked = use_asked(*actions);
+pub(crate) fn History(Props { told, actions, reason, .. }: &Props) -> Html {
+    let asked = use_asked(*reason, ReasonPlace::History);
     let scroller = use_node_ref();
     use_effect_with((*actions, scroller.clone()), |(_, scroller)| {
         if let Some(scroller) = scroller.cast::<Element>() {

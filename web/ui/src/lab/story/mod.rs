@@ -18,6 +18,7 @@ use crate::browser::focus;
 use crate::common::words::coloured;
 use crate::lab::story::reason::{Reason, use_asked};
 use crate::picture::stage::{Headline, WHY};
+use crate::state::panels::{OpenReason, ReasonPlace};
 use crate::state::{State, Told};
 use crate::widgets::icon::{Picture, icon};
 
@@ -31,8 +32,9 @@ pub(crate) struct Props {
     told: Rc<Told>,
     /// The view that gives the names their colours.
     view: Rc<View>,
-    /// The number of the visitor's actions. Each one closes an open reason, to make room for its results.
+    /// The number of the visitor's actions.
     actions: u32,
+    reason: Option<OpenReason>,
     awaits_play: bool,
 }
 
@@ -44,6 +46,7 @@ impl Props {
             told: Rc::new(Told::of(&shown)),
             view: Rc::clone(&shown.run.view),
             actions: state.playback.actions,
+            reason: state.panels.reason,
             awaits_play,
         }
     }
@@ -51,8 +54,8 @@ impl Props {
 
 /// The headline, and its open reason. The reason stays with its sentence when the next headline appears.
 #[component]
-pub(crate) fn Story(Props { told, view, actions, awaits_play }: &Props) -> Html {
-    let asked = use_asked(*actions);
+pub(crate) fn Story(Props { told, view, reason, awaits_play, .. }: &Props) -> Html {
+    let asked = use_asked(*reason, ReasonPlace::Headline);
     let headline = told.headline.as_ref();
     let explained = headline.into_iter().chain(&told.history).find(|line| asked.is_about(line));
 

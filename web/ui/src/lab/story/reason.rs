@@ -1,40 +1,46 @@
 //! The reason for a sentence. "Why?" opens it and leaves the time alone, and a further press goes to the causes.
 
-use raftarium_sim::RecordId;
 use raftarium_sim::story::{Line, Topic};
 use yew::prelude::*;
 
 use crate::picture::stage::Why;
-use crate::state::{Action, PanelAction, latest, use_dispatch};
+use crate::state::panels::{OpenReason, ReasonPlace};
+use crate::state::{Action, Dispatch, PanelAction, latest, use_dispatch};
 
-/// The sentence whose reason is open, named by the first record of its episode.
-pub(super) struct Asked(UseStateHandle<Option<RecordId>>);
+/// The reasons in one part of the page.
+pub(super) struct Asked {
+    open: Option<OpenReason>,
+    place: ReasonPlace,
+    dispatch: Dispatch,
+}
 
-/// Remembers the open reason until the number of the visitor's `actions` changes.
 #[hook]
-pub(super) fn use_asked(actions: u32) -> Asked {
-    let began = use_state_eq(|| None);
-    let setter = began.setter();
-    use_effect_with(actions, move |_| setter.set(None));
-    Asked(began)
+pub(super) fn use_asked(open: Option<OpenReason>, place: ReasonPlace) -> Asked {
+    Asked { open, place, dispatch: use_dispatch() }
 }
 
 impl Asked {
+    const fn reason_for(&self, line: &Line) -> OpenReason {
+        OpenReason { began: line.began, place: self.place }
+    }
+
     pub(super) fn is_about(&self, line: &Line) -> bool {
-        *self.0 == Some(line.began)
+        self.open == Some(self.reason_for(line))
     }
 
     /// Returns the button "Why?" for a line, if the line has a reason.
     pub(super) fn why(&self, line: &Line) -> Option<Why> {
         let is_open = self.is_about(line);
-        let (setter, next) = (self.0.setter(), (!is_open).then_some(line.began));
-        let ontoggle = Callback::from(move |()| setter.set(next));
+        let ontoggle = self.show((!is_open).then_some(self.reason_for(line)));
         line.has_explanation().then(|| Why { about: line.text.clone().into(), is_open, ontoggle })
     }
 
     pub(super) fn close(&self) -> Callback<()> {
-        let setter = self.0.setter();
-        Callback::from(move |()| setter.set(None))
+        self.show(None)
+    }
+
+    fn show(&self, reason: Option<OpenReason>) -> Callback<()> {
+        self.dispatch.reform(move |()| PanelAction::ShowReason(reason).into())
     }
 }
 

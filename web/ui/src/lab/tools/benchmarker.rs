@@ -8,9 +8,10 @@ use raftarium_sim::swarm::bench::percentile;
 use raftarium_sim::{Answer, Command, Op, Pace, Request, RequestStatus};
 use yew::prelude::*;
 
+use crate::facts::aims::Aim;
 use crate::facts::clients::from_free_client;
 use crate::lab::tools::operate::calculate::Calculate;
-use crate::lab::tools::operate::task::Kind;
+use crate::lab::tools::operate::task::{Cluster, Kind};
 use crate::lab::tools::task::{Actions, Outcome, Task, leader};
 use crate::state::{Dispatch, RunAction, State};
 
@@ -25,6 +26,9 @@ const AT_ONCE: Task = Task { name: "Send 10 writes at once", stages: &[|state| l
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let in_turn = outcome(state, Pace::Answered).unwrap_or(Outcome::Ahead("Each write waits for the previous one."));
     let at_once = outcome(state, OVERLAPPING).unwrap_or(Outcome::Ahead("Is it faster if the writes overlap?"));
+
+    // A chart disappears when a run with another cluster opens.
+    let cluster = format!("{:?}", Cluster::of(&state.run.setup));
     html! {
         <>
             <p>{ "It measures the speed of writes and elections, in simulated time." }</p>
@@ -33,8 +37,8 @@ pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
             { AT_ONCE.button(dispatch) }
             { at_once.view() }
             <h3>{ "Charts for a cluster like this one" }</h3>
-            <Calculate name="Writes" says="Writes per second, and their latency." kind={Kind::Load} />
-            <Calculate name="Elections" says="Good timeouts for this network." kind={Kind::Elections} />
+            <Calculate key={format!("writes of {cluster}")} name="Writes" says="Writes per second, and their latency." kind={Kind::Load} />
+            <Calculate key={format!("elections of {cluster}")} name="Elections" says="Good timeouts for this network." kind={Kind::Elections} />
         </>
     }
 }
@@ -47,7 +51,8 @@ fn load(state: &State, pace: Pace) -> Actions {
     let ops = ('a'..).zip(1..=WRITES).map(put).collect();
 
     let requests = |client| Command::Requests { client, server, ops, pace };
-    Ok(vec![RunAction::Do(from_free_client(&state.run.view, state.run.setup.clients, requests)).into()])
+    let requests = from_free_client(&state.run.view, state.run.setup.clients, requests);
+    Ok(vec![RunAction::Aim(Aim::Leader, vec![requests]).into()])
 }
 
 /// Measures the last load with this pace. `None` if the run has none so far.

@@ -5,10 +5,10 @@
 
 use std::num::NonZeroU32;
 
-use raftarium_sim::core::Role;
 use raftarium_sim::{Answer, Command, LocalChange, Pace, Request, RequestStatus, ServerView, TICKETS, Tickets, View};
 use yew::prelude::*;
 
+use crate::facts::aims::{Aim, NO_SELLERS, sellers};
 use crate::facts::clients;
 use crate::lab::actions::first::split;
 use crate::lab::actions::verbs::scene::with_scene;
@@ -54,22 +54,10 @@ fn partition(state: &State) -> Actions {
     Ok(vec![split(view)])
 }
 
-/// Returns a running voter on each side of a partition, if possible a leader. `None` without a partition.
-fn sellers(view: &View) -> Option<[&ServerView; 2]> {
-    let status = view.status();
-    let running = view.servers.iter().filter(|server| server.role.is_some() && !server.paused);
-    let voters = running.filter(|server| status.membership.is_voter(server.id));
-
-    let rank = |server: &&ServerView| (server.role == Some(Role::Leader), server.term);
-    let cut_off = voters.clone().filter(|server| !status.reaches(server.id)).max_by_key(rank)?;
-    let reachable = voters.filter(|server| status.reaches(server.id)).max_by_key(rank)?;
-    Some([cut_off, reachable])
-}
-
 /// Sends the buyers of each side to its seller. Each buyer tries all three ways.
 fn sell(state: &State) -> Actions {
     let view = &state.run.view;
-    let sellers = sellers(view).ok_or("This task needs a running voter on each side of the partition.")?;
+    let sellers = sellers(view).ok_or(NO_SELLERS)?;
 
     let mut busy = clients::waiting(view);
     let mut commands = Vec::new();
@@ -86,7 +74,7 @@ fn sell(state: &State) -> Actions {
         busy.retain(|other| *other != client);
         busy.push(client);
     }
-    Ok(vec![RunAction::DoAll(commands).into()])
+    Ok(vec![RunAction::Aim(Aim::Sellers, commands).into()])
 }
 
 /// Returns the command that serves as many buyers as possible with `left` tickets. `None` if the server has none.

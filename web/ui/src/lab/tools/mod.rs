@@ -55,6 +55,9 @@ pub(crate) fn ToolPanel(Props { tool, state, hidden }: &Props) -> Html {
             <button type="button" class="inside close" aria-label="Close this panel" title="Close (Esc)" {onclick}>
                 { icon(Picture::Close) }
             </button>
+            if state.run.other.is_some() {
+                <p class="muted">{ "The tool acts on both clusters, and shows the results of A." }</p>
+            }
             { content }
         </aside>
     }

@@ -8,6 +8,7 @@ use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{Command, SERVERS_MAX};
 use yew::prelude::*;
 
+use crate::facts::aims::Aim;
 use crate::lab::margin::MarginAdvice;
 use crate::lab::tools::checks::{consistency, health};
 use crate::lab::tools::operate::Plans;
@@ -86,7 +87,7 @@ fn weaken(state: &State) -> Actions {
     let spare = reachable.saturating_sub(majority(voters.len()));
 
     let crashes = followers(&status).into_iter().rev().take(spare).map(|server| Command::Crash { server });
-    Ok(vec![RunAction::DoAll(crashes.collect()).into()])
+    Ok(vec![RunAction::Aim(Aim::Followers, crashes.collect()).into()])
 }
 
 fn outcome(state: &State) -> Outcome {
@@ -131,9 +132,10 @@ fn changes(operating: &Operating) -> String {
 #[cfg(test)]
 mod tests {
     use std::rc::Rc;
+    use std::time::Duration;
 
     use raftarium_sim::ops::PlanError;
-    use raftarium_sim::{Attack, ClientId, Op};
+    use raftarium_sim::{Attack, BranchId, ClientId, Op};
 
     use super::*;
     use crate::fixture::{after, at, crash, request};
@@ -231,8 +233,37 @@ mod tests {
 
     #[test]
     fn a_refusal_counts_one_voter_in_the_singular() {
-        let refused = "Refused: writes would stop: 1 voter could be reached, but the cluster needs 2.";
+        let refused =
+            "Refused: writes would stop: during the plan, only 1 voter could be reached, but the cluster needs 2.";
         assert_eq!(health(&Operating::of(&done(cluster(3), WEAKEN).run)), Outcome::Bad(refused.to_owned()));
+    }
+
+    #[test]
+    fn the_results_belong_to_their_moment_and_their_branch() {
+        let results = |state: &State| [health(&Operating::of(&state.run)), outcome(state), consistency_of(state)];
+        let state = done(after(cluster(5), [at(1_000)]), RESTART);
+        let finished = results(&state);
+        assert!(finished.iter().all(|result| matches!(result, Outcome::Good(_))));
+
+        let state = after(state, [at(0)]);
+        assert!(results(&state).iter().all(|result| matches!(result, Outcome::Ahead(_))));
+        let state = after(state, [at(1_200)]);
+        assert!(matches!(results(&state), [Outcome::Good(_), Outcome::Running(_), Outcome::Ahead(_)]));
+
+        // A new branch has the plan of its start, and the old branch keeps its results.
+        let mut state = after(state, [crash(5)]);
+        Rc::make_mut(&mut state).go_on(Duration::from_secs(3));
+        assert!(state.run.view.servers[1].role.is_some() && matches!(outcome(&state), Outcome::Good(_)));
+        let state = after(state, [at(500), crash(4), at(3_000)]);
+        assert!(results(&state).iter().all(|result| matches!(result, Outcome::Ahead(_))));
+        let state = after(state, [RunAction::SwitchBranch(BranchId(0)).into(), at(3_000)]);
+        assert_eq!(results(&state), finished);
+    }
+
+    #[test]
+    fn a_plan_in_the_past_begins_at_the_displayed_moment() {
+        let state = done(after(cluster(5), [at(20_000), at(1_000)]), RESTART);
+        assert_eq!(outcome(&state), Outcome::Good("S2 restarted. That took 1 step.".to_owned()));
     }
 
     #[test]

@@ -4,6 +4,7 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{Attack, Command, LossReason, Op, Protection, Record, TraceEvent, View, World};
 use yew::prelude::*;
 
+use crate::facts::aims::Aim;
 use crate::lab::actions::open_menu;
 use crate::lab::tools::task::{Actions, NO_FOLLOWER, Outcome, Task, followers, leader};
 use crate::state::{Action, Dispatch, PlaybackAction, RunAction, State, Subject, on};
@@ -54,7 +55,7 @@ fn forge(state: &State, by: Protection) -> Actions {
     let (from, to) = (leader(&status)?, *followers(&status).first().ok_or(NO_FOLLOWER)?);
 
     let protect = (state.run.with_world(World::protection) != by).then_some(Command::Protect { by });
-    Ok(vec![RunAction::DoAll(protect.into_iter().chain([attack(from, to)]).collect()).into()])
+    Ok(vec![RunAction::Aim(Aim::Leader, protect.into_iter().chain([attack(from, to)]).collect()).into()])
 }
 
 /// Repeats the first unprotected forgery in a new branch, with encryption. No later step would repair its damage.
@@ -63,7 +64,9 @@ fn forge_again(state: &State) -> Actions {
     let Some(Forgery { at, from, to, .. }) = harmful else { return forge(state, Protection::Channel) };
 
     let back = PlaybackAction::Seek(Instant::from_micros(at.as_micros().saturating_sub(1)));
-    let again = RunAction::DoAll(vec![Command::Protect { by: Protection::Channel }, attack(from, to)]);
+    let commands = vec![Command::Protect { by: Protection::Channel }, attack(from, to)];
+    // A forgery from the menu of a link names its servers.
+    let again = if state.run.is_aimed(at) { RunAction::Aim(Aim::Leader, commands) } else { RunAction::DoAll(commands) };
     Ok(vec![Action::from(back), again.into()])
 }
 

@@ -7,6 +7,7 @@ use raftarium_sim::core::NodeId;
 use raftarium_sim::ops::ClusterStatus;
 use yew::prelude::*;
 
+pub(super) use crate::facts::aims::followers;
 use crate::state::lab::tools::Order;
 use crate::state::{About, Action, Dispatch, NoticeAction, Operating, PlaybackAction, RunAction, State, latest};
 
@@ -95,12 +96,6 @@ impl Outcome {
 /// Returns the leader, for a task that needs one.
 pub(super) fn leader(status: &ClusterStatus) -> Result<NodeId, &'static str> {
     status.leader.ok_or("This task needs a leader. Restart the servers, and heal the network.")
-}
-
-/// Returns the reachable voters other than the leader.
-pub(super) fn followers(status: &ClusterStatus) -> Vec<NodeId> {
-    let voters = status.membership.voters().iter().copied();
-    voters.filter(|id| status.reaches(*id) && Some(*id) != status.leader).collect()
 }
 
 /// Refuses a new plan while the operator works, because a server may be in the middle of its restart.

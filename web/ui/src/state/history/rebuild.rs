@@ -9,7 +9,9 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::{BranchId, BranchInfo, Timed, Timeline};
 use serde::{Deserialize, Serialize};
 
+use crate::facts::aims::Aimed;
 use crate::state::LiveRun;
+use crate::state::lab::tools::journal::Occasion;
 
 /// A branch, without the part that it shares with its parent.
 #[derive(Default, Serialize, Deserialize)]
@@ -25,6 +27,11 @@ pub(super) struct SavedBranch {
     pub(super) commands: Vec<Timed>,
     pub(super) together: Vec<(Instant, Instant)>,
     pub(super) turns: Vec<Instant>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) aims: Vec<Aimed>,
+    /// The orders and the steps of the operator.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) operator: Vec<Occasion>,
 }
 
 impl SavedBranch {
@@ -50,6 +57,8 @@ impl SavedBranch {
             commands,
             together: kept.map_or(&run.together, |kept| &kept.together).to_vec(),
             turns: kept.map_or(&run.turns, |kept| &kept.turns).to_vec(),
+            aims: kept.map_or(&run.aims, |kept| &kept.aims).to_vec(),
+            operator: kept.map_or(&run.journal, |kept| &kept.journal).occasions(),
         }
     }
 

@@ -196,7 +196,7 @@ impl State {
     /// Undoes the last action. Before the first one, undoes "New run".
     pub(in crate::state) fn undo_action_or_run(&mut self) {
         let is_action = |at: &Instant| *at <= self.playback.now && !self.run.turns.contains(at);
-        let has_action = self.run.timeline.borrow().commands().iter().any(|timed| is_action(&timed.at));
+        let has_action = self.run.action_times().iter().any(is_action);
         let replaced = self.place.lab().and_then(|lab| lab.replaced).filter(|_| !has_action);
 
         let stop = self.history.here;
@@ -264,8 +264,29 @@ impl State {
 
         self.schedule_all(branch.commands.iter().filter(|timed| timed.at <= branch.end))?;
         self.replay_until(branch.end);
+        self.repeat_work(branch)?;
+        self.run.aims = Rc::new(branch.aims.clone());
         (self.run.together, self.run.turns) = (Rc::new(branch.together.clone()), Rc::new(branch.turns.clone()));
         self.run.timeline.borrow_mut().rename(id, branch.name.as_deref()).ok()
+    }
+
+    /// Lets the operator see its moments of a played branch again, so that it has its results and can go on with its plan.
+    fn repeat_work(&mut self, branch: &SavedBranch) -> Option<()> {
+        self.run.journal = Rc::default();
+        if branch.operator.is_empty() {
+            return Some(());
+        }
+        if !branch.operator.iter().map(|occasion| occasion.at).chain([branch.end]).is_sorted() {
+            return None;
+        }
+
+        // The story and the time bar have already read the branch, so only a copy moves.
+        let mut copy = self.run.timeline.borrow().clone();
+        for occasion in &branch.operator {
+            copy.seek(occasion.at);
+            Rc::make_mut(&mut self.run.journal).repeat(occasion, &copy);
+        }
+        Some(())
     }
 
     /// Goes to the last position before the events of the time `at`.

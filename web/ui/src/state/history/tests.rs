@@ -1,17 +1,22 @@
-use raftarium_sim::core::NodeId;
+use std::time::Duration;
+
+use raftarium_sim::core::{Membership, NodeId};
 use raftarium_sim::gallery::Lesson;
+use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{BranchId, Command};
 
 use super::saved::Unsaved;
 use super::*;
+use crate::facts::aims::Aim;
 use crate::facts::path::Station;
 use crate::fixture::{after, at, crash, start};
 use crate::state::address::Address;
+use crate::state::lab::tools::{Order, Progress};
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::lesson::Turn;
 use crate::state::{
-    About, Action, BoardAction, Extras, OpenAction, Opened, Page, PanelAction, PlaceAction, PlaybackAction, RunAction,
-    Selection, Shelf, Side, address,
+    About, Action, BoardAction, Extras, OpenAction, Opened, Operating, Page, PanelAction, PlaceAction, PlaybackAction,
+    RunAction, Selection, Shelf, Side, Speed, address,
 };
 
 const LESSON: &str = include_str!("../../../../../static/lessons/04-the-leader-crashes.json");
@@ -59,6 +64,50 @@ fn work(state: &State) -> String {
 
 fn reloaded(state: &State) -> Option<State> {
     saved::read(state.history.here, &saved::write(state, &address(state)).expect("a small run"))
+}
+
+#[test]
+fn a_reload_keeps_the_own_commands_of_a_second_cluster_in_each_branch() {
+    let aimed = |aim| Action::from(RunAction::Aim(aim, Vec::new()));
+    let compare = RunAction::Compare("pre_vote:true,leader_stickiness:true".parse().expect("a difference"));
+    let deposed = RunAction::Do(Command::TimeOut { server: NodeId(4) });
+    let first = [compare.into(), at(500), deposed.into(), at(1_000), aimed(Aim::CrashLeader), at(1_500)];
+    let state = after(start(), first.into_iter().chain([RunAction::Undo.into(), aimed(Aim::Split), at(1_500)]));
+    let again = Rc::new(reloaded(&state).expect("just written"));
+
+    let runs =
+        |state: &State| Vec::from_iter(state.run.clusters().map(|run| (run.shared(None).run.commands, run.view.hash)));
+    assert_eq!(runs(&again), runs(&state));
+    let [state, again] = [state, again].map(|it| after(it, [RunAction::SwitchBranch(BranchId(0)).into(), at(1_500)]));
+    assert_eq!(runs(&again), runs(&state));
+    assert_ne!(runs(&again)[0].0, runs(&again)[1].0);
+}
+
+#[test]
+fn a_plan_goes_on_after_a_reload_at_any_moment() {
+    let members = Membership::new([1, 2, 3, 4, 6].map(NodeId)).expect("voters");
+    for goal in [Goal::Restarts(vec![NodeId(2), NodeId(1)]), Goal::Members(members)] {
+        let orders = [Order::Choose(Some(goal)), Order::AllSteps].map(|order| RunAction::Operate(order).into());
+        let ready =
+            [PlaybackAction::SetSpeed(Speed::OneIn(1)).into(), at(1_000), RunAction::Do(Command::AddServer).into()];
+        let mut state = State::clone(&after(after(start(), ready), orders));
+
+        let mut ends = Vec::new();
+        while Operating::of(&state.run).progress.is_running() {
+            let mut again = reloaded(&state).expect("just written");
+            assert_eq!(Operating::of(&again.run).taken, Operating::of(&state.run).taken);
+            again.playback.speed = state.playback.speed;
+            again.go_on(Instant::from_millis(4_000).since(again.playback.now));
+            ends.push((again.run.view.hash, Operating::of(&again.run).progress.clone()));
+            state.go_on(Duration::from_millis(70));
+        }
+
+        state.go_on(Instant::from_millis(4_000).since(state.playback.now));
+        let end = (state.run.view.hash, Operating::of(&state.run).progress.clone());
+        assert!(matches!(end.1, Progress::Done(_)) && ends.len() > 1);
+        assert!(ends.iter().all(|other| *other == end), "{ends:?}");
+        assert_eq!(Operating::of(&reloaded(&state).expect("just written").run).progress, end.1);
+    }
 }
 
 #[test]

@@ -4,6 +4,7 @@
 //! also moves the time and may start a branch.
 
 pub(crate) mod consistency;
+pub(crate) mod journal;
 
 use std::rc::Rc;
 use std::time::Duration;
@@ -12,7 +13,8 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::ops::{Autopilot, ClusterStatus, Plan, PlanError, Step};
 use raftarium_sim::outlook::writes;
 use raftarium_sim::swarm::operator::{Goal, Operator, Turn, commands};
-use raftarium_sim::{Command, Timed};
+use raftarium_sim::{Command, Timeline, World};
+use serde::{Deserialize, Serialize};
 
 use self::consistency::Consistency;
 use crate::state::LiveRun;
@@ -34,8 +36,6 @@ pub(crate) struct Operating {
     pub(crate) progress: Progress,
     pub(crate) autopilot: Option<Autopilot>,
     operator: Option<Operator>,
-    /// The latest command of the run when the operator last acted. The plan belongs to the branches that have it.
-    basis: Option<Timed>,
 }
 
 /// How far the operator may go on.
@@ -55,7 +55,8 @@ pub(crate) enum Progress {
 }
 
 /// An order to the operator.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 pub(crate) enum Order {
     /// Shows the plan for a goal. `None` closes the plan.
     Choose(Option<Goal>),
@@ -70,8 +71,10 @@ pub(crate) enum Order {
 
 /// Returns the status of the cluster for a plan. A server that can't get or store entries doesn't count.
 pub(crate) fn cluster_status(run: &LiveRun) -> ClusterStatus {
-    let timeline = run.timeline.borrow();
-    let world = timeline.world();
+    run.with_world(status_of)
+}
+
+fn status_of(world: &World) -> ClusterStatus {
     let mut status = writes::status(world);
 
     // A forged message can raise a commit index beyond the leader's log. A plan must not wait for such an entry.
@@ -85,14 +88,9 @@ pub(crate) fn cluster_status(run: &LiveRun) -> ClusterStatus {
 }
 
 impl Operating {
-    /// Returns the operator's work in `run`. It has no plan if Undo or another branch has taken the plan's steps away.
+    /// Returns the operator's work at the displayed moment of `run`.
     pub(crate) fn of(run: &LiveRun) -> Rc<Self> {
-        let timeline = run.timeline.borrow();
-        let is_in_branch = |basis: &Timed| timeline.commands().iter().rev().any(|timed| timed == basis);
-        if run.operating.basis.as_ref().is_none_or(is_in_branch) {
-            return Rc::clone(&run.operating);
-        }
-        Rc::new(Self { autopilot: run.operating.autopilot.clone(), ..Self::default() })
+        run.journal.at(run.timeline.borrow().now())
     }
 
     /// Returns the part of the goal that is not reached yet. `None` without a plan.
@@ -128,12 +126,24 @@ impl Operating {
         has_work.then(|| Instant::from_micros((at.as_micros() / LOOK + 1) * LOOK))
     }
 
-    pub(in crate::state) fn choose(&mut self, goal: Option<Goal>) {
+    fn obey(&mut self, order: Order, timeline: &Timeline) {
+        match order {
+            Order::Choose(goal) => self.choose(goal),
+            Order::Autopilot(voters_min) => self.set_autopilot(voters_min),
+            Order::NextStep => self.proceed(Progress::OneStep, timeline),
+            Order::AllSteps => self.proceed(Progress::AllSteps, timeline),
+            Order::Pause => self.pause(timeline),
+            // This order only moves the time.
+            Order::AwaitLeader => {}
+        }
+    }
+
+    fn choose(&mut self, goal: Option<Goal>) {
         let operator = goal.clone().map(Operator::new);
         *self = Self { operator, goal, autopilot: self.autopilot.take(), ..Self::default() };
     }
 
-    pub(in crate::state) fn set_autopilot(&mut self, voters_min: Option<usize>) {
+    fn set_autopilot(&mut self, voters_min: Option<usize>) {
         self.autopilot = voters_min.map(Autopilot::new);
         if let Some(autopilot) = &mut self.autopilot {
             autopilot.dead_after = PATIENCE;
@@ -142,46 +152,39 @@ impl Operating {
     }
 
     /// Lets the operator go on as far as `progress` says, unless the cluster fails the health check.
-    pub(in crate::state) fn proceed(&mut self, progress: Progress, run: &LiveRun) {
+    fn proceed(&mut self, progress: Progress, timeline: &Timeline) {
         // Without a leader, the operator would wait instead of refusing.
-        let refusal = self.rest().and_then(|goal| goal.plan(&cluster_status(run)).err());
+        let refusal = self.rest().and_then(|goal| goal.plan(&status_of(timeline.world())).err());
         self.progress = match refusal {
             Some(error) if self.taken.is_empty() && error != PlanError::Changing => Progress::Refused(error),
             Some(_) | None => progress,
         };
-        self.note_basis(run);
     }
 
-    pub(in crate::state) fn pause(&mut self, run: &LiveRun) {
+    fn pause(&mut self, timeline: &Timeline) {
         // A server in the middle of its restart must still be started.
         let is_restarting = self.operator.as_ref().is_some_and(Operator::is_restarting);
-        self.proceed(if is_restarting { Progress::OneStep } else { Progress::Idle }, run);
-    }
-
-    pub(in crate::state) fn note_basis(&mut self, run: &LiveRun) {
-        let timeline = run.timeline.borrow();
-        self.basis = timeline.commands().iter().rfind(|timed| timed.at <= timeline.now()).cloned();
+        self.proceed(if is_restarting { Progress::OneStep } else { Progress::Idle }, timeline);
     }
 
     /// Looks at the cluster, and returns the commands of the next step. The autopilot rests while a plan runs.
-    pub(in crate::state) fn look(&mut self, run: &LiveRun) -> Vec<Command> {
-        let now = run.timeline.borrow().now();
-        let status = cluster_status(run);
+    pub(in crate::state) fn look(&mut self, timeline: &Timeline) -> Vec<Command> {
+        let (now, status) = (timeline.now(), status_of(timeline.world()));
         if self.progress.is_running() {
-            return self.follow_plan(now, status, run);
+            return self.follow_plan(now, status, timeline);
         }
 
         let (Some(autopilot), Some(leader)) = (&mut self.autopilot, status.leader) else { return Vec::new() };
         autopilot.look(now, &status).map_or_else(Vec::new, |step| commands(step, leader))
     }
 
-    fn follow_plan(&mut self, now: Instant, status: ClusterStatus, run: &LiveRun) -> Vec<Command> {
+    fn follow_plan(&mut self, now: Instant, status: ClusterStatus, timeline: &Timeline) -> Vec<Command> {
         let Some(operator) = &mut self.operator else { return Vec::new() };
         match operator.next(now, &status) {
             Turn::Wait => {}
             Turn::Refused(error) => self.progress = Progress::Refused(error),
             Turn::Done => {
-                let consistency = Consistency::of(&run.view);
+                let consistency = Consistency::of(&timeline.view());
                 let last_step = self.taken.last().map_or(now, |(at, _)| *at);
                 if !consistency.is_open() || now.since(last_step) > PATIENCE {
                     self.progress = Progress::Done(consistency);
@@ -249,11 +252,11 @@ mod tests {
         let start = after(settled(), [crash(5), RunAction::Do(Command::AddServer).into()]);
         let chosen = after(start, [RunAction::Operate(Order::Choose(Some(Goal::Members(members.clone())))).into()]);
         let one = play(after(Rc::clone(&chosen), [RunAction::Operate(Order::NextStep).into()]), 1);
-        assert_eq!(one.run.operating.taken.len(), 1, "{:?}", one.run.operating);
-        assert!(!one.run.operating.progress.is_running());
+        assert_eq!(Operating::of(&one.run).taken.len(), 1, "{:?}", Operating::of(&one.run));
+        assert!(!Operating::of(&one.run).progress.is_running());
         let all = play(after(one, [RunAction::Operate(Order::AllSteps).into()]), 5);
         assert_eq!(
-            (&all.run.operating.progress, all.run.view.status().membership),
+            (&Operating::of(&all.run).progress, all.run.view.status().membership),
             (&Progress::Done(Consistency { conflict: None, data: Agreement::Same }), members)
         );
     }
@@ -267,7 +270,10 @@ mod tests {
 
         let stopped = play(after(down, [RunAction::Operate(Order::Pause).into()]), 2);
         assert!(stopped.run.view.servers.iter().all(|server| server.role.is_some()));
-        assert_eq!((&stopped.run.operating.progress, stopped.run.operating.taken.len()), (&Progress::Idle, 1));
+        assert_eq!(
+            (&Operating::of(&stopped.run).progress, Operating::of(&stopped.run).taken.len()),
+            (&Progress::Idle, 1)
+        );
     }
 
     #[test]

@@ -11,13 +11,13 @@ use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::outlook::split_vote;
 use raftarium_sim::story::commanded;
 use raftarium_sim::swarm::Chaos;
-use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timeline, World};
+use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timed, Timeline, World};
 
+use crate::facts::aims::{self, Aim, Aimed};
 use crate::facts::forms::{Fault, Field, Form, Repeat, Sheet, repeat, settings};
 use crate::facts::names;
-use crate::facts::repairs::repairs;
-use crate::state::lab::tools::{Order, Progress};
-use crate::state::{About, Operating, State};
+use crate::state::lab::tools::Order;
+use crate::state::{About, LiveRun, Operating, State};
 use crate::widgets::{seconds, sentence};
 
 /// A copy of the state, to which an action can return. A plain clone would share the timeline.
@@ -67,19 +67,96 @@ impl State {
             commands.push(Command::SetRetries { client, retries });
         }
 
-        // A client that never retries has only one try, so the page tells it who leads.
-        let mut server = server;
-        if server.is_none() && retries.or(usual_retries) == Some(Retries::Never) {
-            server = names::leader(&self.run.view).map(|leader| leader.id);
-        }
-
         commands.push(Command::Request { client, server, op });
-        self.dispatch_all(commands);
+
+        // A client that never retries has only one try, so the page tells it who leads.
+        if server.is_none() && retries.or(usual_retries) == Some(Retries::Never) {
+            self.aim(Aim::Leader, &commands);
+        } else {
+            self.dispatch_all(commands);
+        }
+    }
+
+    /// Executes an action that chooses its servers in each cluster, or tells why it is impossible.
+    pub(crate) fn aim(&mut self, aim: Aim, pattern: &[Command]) {
+        if let Err(why) = self.try_aim(aim, pattern) {
+            self.complain(About::Command, why);
+        }
+    }
+
+    fn try_aim(&mut self, aim: Aim, pattern: &[Command]) -> Result<(), String> {
+        let resolve = |run: &LiveRun| run.with_world(|world| aims::resolve(aim, pattern, &run.view, world));
+        let why = match resolve(&self.run) {
+            Ok(resolved) if resolved.commands.is_empty() => return Ok(()),
+            Ok(resolved) => {
+                self.dispatch_aimed(aim, resolved.commands);
+                return Ok(());
+            }
+            Err(why) => why,
+        };
+
+        // B gets its pattern from the commands of A, so only an action without a pattern can happen in B alone.
+        if !pattern.is_empty() || self.run.other.as_ref().is_none_or(|other| resolve(&other.state.run).is_err()) {
+            return Err(why);
+        }
+        self.act_only_in_second(aim, None);
+        if aim == Aim::Heal { Ok(()) } else { Err(format!("Nothing happens in A. {why}")) }
+    }
+
+    /// Notes an action for which the first cluster has no command. Without a `command`, B chooses its own.
+    fn act_only_in_second(&mut self, aim: Aim, command: Option<Command>) {
+        self.in_both(|state| {
+            let at = state.run.with_world(World::earliest_command);
+            state.leave_future();
+            state.go(|timeline| timeline.seek(at));
+            state.note_aim(aim, at, command.map(|command| vec![Timed { at, command }]));
+        });
+    }
+
+    /// Executes the commands that the first cluster has for an aim.
+    fn dispatch_aimed(&mut self, aim: Aim, commands: Vec<Command>) {
+        self.in_both(|state| {
+            let first = state.run.with_world(World::earliest_command);
+            if state.dispatch_in_first(commands) {
+                state.note_aim(aim, first, None);
+            }
+        });
+    }
+
+    /// Notes that the commands from the time `first` up to now have an aim.
+    fn note_aim(&mut self, aim: Aim, first: Instant, second: Option<Vec<Timed>>) {
+        let aims = Rc::make_mut(&mut self.run.aims);
+        let place = aims.partition_point(|aimed| aimed.first < first);
+        aims.insert(place, Aimed { aim, first, last: self.playback.now, second });
+    }
+
+    /// Acts on the first cluster. The second cluster of a comparison follows when the action is complete.
+    fn in_both<T>(&mut self, act: impl FnOnce(&mut Self) -> T) -> T {
+        let other = self.run.other.take();
+        let result = act(self);
+        self.run.other = other;
+
+        if let Some(failure) = self.lead_on() {
+            self.complain(About::Command, failure);
+        }
+        result
     }
 
     /// Executes all commands in order, or none of them. Returns whether it did. A new server gets the settings of the
     /// others. A busy client gives up its earlier requests before it sends a new one.
     pub(crate) fn dispatch_all(&mut self, commands: Vec<Command>) -> bool {
+        // After "Crash the leader", a server can be down in B alone.
+        if let [restart @ Command::Restart { .. }] = &commands[..] {
+            let accepts = |run: &LiveRun| run.with_world(|world| world.check(restart).is_ok());
+            if self.run.clusters().map(accepts).eq([false, true]) {
+                self.act_only_in_second(Aim::Heal, Some(restart.clone()));
+                return true;
+            }
+        }
+        self.in_both(|state| state.dispatch_in_first(commands))
+    }
+
+    fn dispatch_in_first(&mut self, commands: Vec<Command>) -> bool {
         // A single command changes nothing if it is refused. Several commands need a way back.
         let before = (commands.len() > 1).then(|| self.checkpoint());
         let first = self.run.with_world(World::earliest_command);
@@ -98,10 +175,6 @@ impl State {
             if let Err(error) = self.try_dispatch(command) {
                 if let Some(before) = before {
                     self.roll_back(before);
-                    // The second cluster has already executed some of the commands, so create it again.
-                    if let Some(other) = self.run.other.take() {
-                        let _as_before = self.compare(other.difference().clone());
-                    }
                 }
                 self.complain(About::Command, sentence(&error.to_string()));
                 return false;
@@ -127,36 +200,42 @@ impl State {
         true
     }
 
-    /// Causes a split vote. In a comparison, it splits the vote in both clusters, or else only in the first cluster.
+    /// Causes a split vote. Two clusters with the same leader get the same commands, if these split both votes.
     pub(crate) fn split_vote(&mut self) {
-        let found = self.run.with_world(|first| {
-            let other = self.run.other.as_ref();
-            let in_both =
-                other.and_then(|it| it.state.run.with_world(|second| split_vote::find(&[first, second]).ok()));
-            in_both.map_or_else(|| split_vote::find(&[first]), Ok)
-        });
-
-        match found {
-            Ok(found) => {
-                // The search knows no later commands, so the wait must not run into them.
-                self.run.undone = true;
-                self.go_on(found.wait);
-                self.dispatch_all(found.commands);
+        let leader = |run: &LiveRun| names::leader(&run.view).map(|leader| leader.id);
+        let alike = self.run.other.as_ref().map(|other| &other.state.run).filter(|it| leader(it) == leader(&self.run));
+        let (found, fits_both) = self.run.with_world(|first| {
+            match alike.and_then(|run| run.with_world(|second| split_vote::find(&[first, second]).ok())) {
+                Some(found) => (Ok(found), true),
+                None => (split_vote::find(&[first]), false),
             }
-            Err(why) => self.complain(About::Command, sentence(&why.to_string())),
-        }
+        });
+        let found = match found {
+            Ok(found) => found,
+            Err(why) => return self.complain(About::Command, sentence(&why.to_string())),
+        };
+
+        // The search knows no later commands, so the wait must not run into them.
+        self.leave_future();
+        self.go_on(found.wait);
+        self.in_both(|state| {
+            let first = state.run.with_world(World::earliest_command);
+            if state.dispatch_in_first(found.commands) {
+                let same = state.commands_so_far().iter().filter(|timed| timed.at >= first).cloned().collect();
+                state.note_aim(Aim::SplitVote, first, fits_both.then_some(same));
+            }
+        });
     }
 
     /// Advances the time. Random and repeated faults and the operator act only after the known part of the run, which
     /// stays as it is.
     pub(crate) fn go_on(&mut self, by: Duration) {
         self.leave_undone();
-        self.run.operating = Operating::of(&self.run);
         let until = self.playback.now + by;
         let mut known = self.playback.now.max(self.playback.end);
         loop {
             let fault = self.run.chaos.map(|chaos| chaos.next_after(known));
-            let (look, turn) = (self.run.operating.next_look(known), self.run.next_turn(known));
+            let (look, turn) = (self.run.journal.latest().next_look(known), self.run.next_turn(known));
             let next = fault.into_iter().chain(look).chain(turn).min();
             let Some(at) = next.filter(|at| *at <= until) else { break };
             self.go(|timeline| timeline.seek(at));
@@ -185,7 +264,11 @@ impl State {
             (_, Some(_)) => self.playback.playing = true,
             (Some(_), None) => {
                 let mends = self.run.timeline.borrow().world().mends();
-                self.dispatch_all(mends);
+                if mends.is_empty() {
+                    self.heal_if_needed();
+                } else {
+                    self.dispatch_aimed(Aim::Heal, mends);
+                }
             }
             (None, None) => {}
         }
@@ -195,16 +278,14 @@ impl State {
     /// follows.
     pub(crate) fn undo(&mut self) {
         let now = self.playback.now;
-        let last = {
-            let timeline = self.run.timeline.borrow();
-            let done = timeline.commands().iter().take_while(|timed| timed.at <= now);
-            done.filter(|timed| !self.run.turns.contains(&timed.at))
-                .last()
-                .map(|timed| (timed.at, commanded(&timed.command)))
-        };
-        let Some((last, words)) = last else {
+        let done = self.run.action_times().into_iter().filter(|at| *at <= now && !self.run.turns.contains(at));
+        let Some(last) = done.max() else {
             return self.complain(About::Command, "There is nothing to undo before this moment.".into());
         };
+        let words =
+            self.commands_so_far().iter().rfind(|timed| timed.at == last).map(|timed| commanded(&timed.command));
+        let words = words.unwrap_or_else(|| "The last action in B.".to_owned());
+
         let (first, _) = self.run.press_at(last);
         let before = Instant::from_micros(first.as_micros().saturating_sub(1));
         self.run.forget_repeats_after(before);
@@ -221,11 +302,7 @@ impl State {
     /// Goes forward to just after the next action.
     pub(crate) fn redo(&mut self) {
         let now = self.playback.now;
-        let next = {
-            let timeline = self.run.timeline.borrow();
-            let known = |at: &Instant| *at > now && *at <= timeline.end();
-            timeline.commands().iter().map(|timed| timed.at).find(known)
-        };
+        let next = self.run.action_times().into_iter().filter(|at| *at > now && *at <= self.playback.end).min();
         let Some(next) = next else {
             let why = format!("There is nothing to redo after {}.", seconds(now));
             return self.complain(About::Command, why);
@@ -256,11 +333,14 @@ impl State {
     /// Ends a repeated fault and repairs its damage. `None` ends all of them, and clears all other faults, too.
     pub(crate) fn end_repeat(&mut self, fault: Option<Fault>) {
         Rc::make_mut(&mut self.run.schedule).retain(|other| fault.is_some_and(|fault| other.repeat.fault != fault));
-        let mends = match fault {
-            Some(fault) => fault.turn(false, &self.run.view).into_iter().collect(),
-            None => self.run.with_world(|world| repairs(world, &self.run.view)),
-        };
-        self.dispatch_all(mends);
+        match fault {
+            Some(fault) => _ = self.dispatch_all(fault.turn(false, &self.run.view).into_iter().collect()),
+            None => self.heal_if_needed(),
+        }
+    }
+
+    fn heal_if_needed(&mut self) {
+        let _has_no_faults = self.try_aim(Aim::Heal, &[]);
     }
 
     /// Starts and ends the repeated faults whose turn is now.
@@ -276,18 +356,16 @@ impl State {
     }
 
     pub(crate) fn order(&mut self, order: Order) {
-        let mut operating = Rc::unwrap_or_clone(Operating::of(&self.run));
-        match order {
-            Order::AwaitLeader => return self.await_leader(),
-            Order::Choose(goal) => operating.choose(goal),
-            Order::Autopilot(voters_min) => operating.set_autopilot(voters_min),
-            Order::NextStep => operating.proceed(Progress::OneStep, &self.run),
-            Order::AllSteps => operating.proceed(Progress::AllSteps, &self.run),
-            Order::Pause => operating.pause(&self.run),
+        if order == Order::AwaitLeader {
+            return self.await_leader();
         }
 
-        self.playback.playing |= operating.progress.is_running();
-        self.run.operating = Rc::new(operating);
+        // The known future has happened without this order.
+        if self.run.undone || self.playback.now < self.playback.end {
+            self.leave_future();
+        }
+        self.run.give_order(self.playback.now, order);
+        self.playback.playing |= Operating::of(&self.run).progress.is_running();
     }
 
     fn await_leader(&mut self) {
@@ -307,17 +385,19 @@ impl State {
 
     /// Lets the operator or the autopilot take the next step.
     pub(crate) fn operate(&mut self) {
-        let mut operating = Operating::clone(&self.run.operating);
-        for command in operating.look(&self.run) {
-            // The cluster can change between the look and the command. The operator then looks again.
-            let _ = self.try_dispatch(command);
-            if operating.before.is_some() {
-                operating.note_basis(&self.run);
-            }
-        }
+        let at = self.playback.now;
+        let mut operating = Operating::clone(&self.run.journal.latest());
+        let commands = operating.look(&self.run.timeline.borrow());
 
-        if operating != *self.run.operating {
-            self.run.operating = Rc::new(operating);
-        }
+        self.in_both(|state| {
+            for command in commands {
+                // The cluster can change between the look and the command. The operator then looks again.
+                let first = state.run.with_world(World::earliest_command);
+                if state.try_dispatch(command).is_ok() {
+                    state.note_aim(Aim::Leader, first, None);
+                }
+            }
+        });
+        Rc::make_mut(&mut self.run.journal).note_look(at, self.playback.now, operating);
     }
 }

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::{Difference, DifferenceError, Lockstep, RUN_END};
+use raftarium_sim::{Difference, DifferenceError, RUN_END};
 
 use crate::state::{About, Other, Panel, Side, State, last_run};
 use crate::widgets::{seconds, sentence};
@@ -15,26 +15,33 @@ const STEPS: u32 = 300;
 const STEP: Duration = Duration::from_millis(100);
 
 impl State {
-    /// Adds a second cluster with one difference.
+    /// Adds the second cluster of a stored comparison.
     ///
     /// # Errors
     ///
     /// If the difference is invalid for this run. Then nothing has changed.
     pub(crate) fn compare(&mut self, difference: Difference) -> Result<(), DifferenceError> {
-        let (lockstep, timeline) = Lockstep::begin(&self.run.timeline.borrow(), difference)?;
-        let mut state = Self::of(timeline, false);
-        last_run::begin(self.run.timeline.borrow().run());
-        state.playback.speed = self.playback.speed;
-        self.run.other = Some(Rc::new(Other { state, lockstep }));
-        (self.panels.side, self.panels.sheet, self.panels.why) = (Side::A, None, None);
-        self.panels.show_panel(Panel::Compare, false);
-        self.run.version += 1;
+        let other = Other::begin(&self.run, difference)?;
+        self.show_second(other);
         Ok(())
     }
 
+    fn show_second(&mut self, mut other: Other) {
+        last_run::begin(self.run.timeline.borrow().run());
+        other.state.playback.speed = self.playback.speed;
+        self.run.other = Some(Rc::new(other));
+        self.lead_on();
+        (self.panels.side, self.panels.sheet, self.panels.why) = (Side::A, None, None);
+        self.panels.reason = None;
+        self.panels.show_panel(Panel::Compare, false);
+        self.run.version += 1;
+    }
+
     pub(crate) fn begin_comparing(&mut self, difference: Difference) {
-        match self.compare(difference) {
-            Ok(()) => {
+        match Other::begin(&self.run, difference) {
+            Ok(other) => {
+                self.run.forget_second();
+                self.show_second(other);
                 self.notice = None;
                 self.announce("The page shows two clusters. Every action applies to both.".to_owned());
             }
@@ -46,13 +53,17 @@ impl State {
     pub(crate) fn keep(&mut self, side: Side) {
         let Some(other) = self.run.other.take() else { return };
         match side {
-            Side::Only | Side::A => {}
+            Side::Only | Side::A => self.run.forget_second(),
             Side::B => {
                 let (playing, note) = (self.playback.playing, self.place.note());
                 // Back returns to the comparison, which still needs its timeline.
-                let mut kept = other.state.clone();
-                kept.run.timeline = Rc::new(RefCell::clone(&kept.run.timeline));
-                self.replace_by(kept);
+                let mut other = Rc::unwrap_or_clone(other);
+                other.state.run.timeline = Rc::new(RefCell::clone(&other.state.run.timeline));
+
+                // The run goes on alone, so it needs the later actions now.
+                other.take_until(&mut self.run, RUN_END);
+                other.follow(&mut self.run);
+                self.replace_by(other.state);
                 self.playback.playing = playing;
                 self.place.set_note(note);
                 last_run::begin(self.run.timeline.borrow().run());
@@ -62,20 +73,17 @@ impl State {
         self.run.version += 1;
     }
 
-    /// Brings the second cluster to the same moment, with the same commands.
-    pub(crate) fn lead_on(&mut self) {
-        let Some(other) = self.run.other.take() else { return };
-        let mut other = Rc::unwrap_or_clone(other);
-        if let Some(refusal) = other.follow(self) {
-            self.complain(About::Command, format!("The action failed in B: {refusal}."));
-        }
+    /// Brings the second cluster to the same moment. Returns a sentence if an action has failed there.
+    pub(crate) fn lead_on(&mut self) -> Option<String> {
+        let mut other = Rc::unwrap_or_clone(self.run.other.take()?);
+        let failure = other.follow(&mut self.run);
         self.run.other = Some(Rc::new(other));
+        failure
     }
 
     /// Goes to the first difference. It may be later than the known part of the run, so the search has a limit.
     pub(crate) fn go_to_parting(&mut self) {
-        let parting =
-            |state: &Self| state.run.other.as_ref().and_then(|other| other.parting()).map(|parting| parting.at);
+        let parting = |state: &Self| state.run.other.as_ref().and_then(|other| other.parting());
         let here = self.playback.now;
         self.playback.playing = false;
         for _ in 0..STEPS {
@@ -86,7 +94,8 @@ impl State {
             self.go(|timeline| timeline.seek(next));
         }
         let Some(at) = parting(self) else {
-            let text = format!("There is no difference up to {}.", seconds(self.playback.now));
+            let text =
+                format!("Up to {}, both clusters have the same elections and commits.", seconds(self.playback.now));
             self.go(|timeline| timeline.seek(here));
             return self.complain(About::Command, text);
         };

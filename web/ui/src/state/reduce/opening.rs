@@ -117,7 +117,8 @@ impl State {
     fn reopen(stored: Stored, schedule: Vec<Scheduled>, playing: bool) -> Result<Self, RunError> {
         let at = stored.shared.at.map(|at| at.min(AHEAD_MAX));
         let first_piece = at.map(|at| at.min(Instant::ZERO + PIECE));
-        let mut state = Self::open(Shared { at: first_piece, ..stored.shared.clone() }, playing)?;
+        let mut state =
+            Self::open_with_aims(Shared { at: first_piece, ..stored.shared.clone() }, stored.aims.clone(), playing)?;
         if let Some(at) = at.filter(|at| *at > state.playback.now) {
             state.replay_until(at);
         }

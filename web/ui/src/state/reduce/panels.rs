@@ -29,10 +29,14 @@ impl State {
             PanelAction::Follow(cause) => self.follow(&cause),
             PanelAction::WhyAgain => self.why_again(),
             PanelAction::CloseWhy => panels.why = None,
+            PanelAction::ShowReason(reason) => panels.reason = reason,
             PanelAction::Fill(form) => self.fill(form),
             PanelAction::CloseForm => panels.sheet = None,
             PanelAction::AskAs(client) => panels.prepare_request(Some(client)),
-            PanelAction::LookInto(side) => panels.side = side,
+            PanelAction::LookInto(side) => {
+                panels.reason = panels.reason.filter(|_| side == panels.side);
+                panels.side = side;
+            }
             PanelAction::ShowMenu(menu) => panels.menu = menu,
             PanelAction::Choose(open) => panels.show_panel(Panel::Compare, open),
             PanelAction::ShowNewRun(open) => panels.show_panel(Panel::NewRun, open),

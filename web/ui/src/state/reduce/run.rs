@@ -10,6 +10,7 @@ use raftarium_sim::story::{Line, Topic};
 use raftarium_sim::{BranchError, BranchId, Command, CommandError, RecordId, Timed, Timeline, World};
 
 use crate::browser::shape::shape;
+use crate::state::lab::tools::Order;
 use crate::state::news::{Sentence, Weight, is_step};
 use crate::state::{About, Activity, News, PlaybackAction, RunAction, Selection, Side, State, last_run};
 use crate::widgets::sentence;
@@ -68,6 +69,7 @@ impl State {
             RunAction::Ask { client, server, op, retries } => self.ask(client, server, op, retries),
             RunAction::Do(command) => _ = self.dispatch_all(vec![command]),
             RunAction::DoAll(commands) => _ = self.dispatch_all(commands),
+            RunAction::Aim(aim, pattern) => self.aim(aim, &pattern),
             RunAction::CutOrHeal(from, to) => self.cut_or_heal(from, to),
             RunAction::SplitVote => self.split_vote(),
             RunAction::Submit(fields) => self.submit(&fields),
@@ -86,6 +88,8 @@ impl State {
         // A refused action leaves the version as it was.
         if acts_on_cluster && self.run.version != version {
             self.playback.show_action();
+            // An open reason would take the room of the results.
+            self.panels.reason = None;
         }
     }
 
@@ -114,9 +118,13 @@ impl State {
 
     /// After the undo of an action, time goes on without it.
     pub(crate) fn leave_undone(&mut self) {
-        if !self.run.undone {
-            return;
+        if self.run.undone {
+            self.leave_future();
         }
+    }
+
+    /// Starts a new branch here, if the run has a known future.
+    pub(super) fn leave_future(&mut self) {
         let at = self.run.with_world(World::earliest_command);
         let left = self.change(at, |timeline| {
             timeline.leave_future();
@@ -132,7 +140,15 @@ impl State {
         change: impl FnOnce(&mut Timeline) -> Result<(), CommandError>,
     ) -> Result<(), CommandError> {
         let (before, here) = (self.run.record_count(), self.run.kept_here());
+        let (now, end) = (self.playback.now, self.playback.end);
+        let undoes_step = self.run.undone && self.run.journal.has_step_at(at);
         change(&mut self.run.timeline.borrow_mut())?;
+        self.run.forget_aims(at, end);
+        self.run.forget_work_after(now);
+        if undoes_step {
+            // The operator would take the step again at once.
+            self.run.give_order(now, Order::Choose(None));
+        }
         self.run.forget_future(at, before);
         let branched = self.run.keep_if_left(here);
 
@@ -223,7 +239,7 @@ impl State {
         }
 
         self.run.restore_branch(to);
-        (self.panels.sheet, self.panels.why) = (None, None);
+        (self.panels.sheet, self.panels.why, self.panels.reason) = (None, None, None);
         self.notice = None;
         self.run.version += 1;
         last_run::begin(self.run.timeline.borrow().run());

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use raftarium_sim::core::{Instant, LogIndex, NodeId};
 use raftarium_sim::why::{Question, Thing};
-use raftarium_sim::{PacketId, RequestId, Shared};
+use raftarium_sim::{PacketId, RecordId, RequestId, Shared};
 use serde_json::Value;
 
 use super::{Moment, NOTE_MAX, Viewpoint, note_of};
@@ -20,6 +20,7 @@ impl Viewpoint {
             ("select", self.selected.map(name)),
             ("why", self.why.and_then(write_question)),
             ("asked", self.asked.map(write_moment)),
+            ("reason", self.reason.map(|began| began.0.to_string())),
             ("note", (!self.note.is_empty()).then(|| encode(&self.note))),
         ];
         parameters.into_iter().filter_map(|(name, value)| Some(format!("&{name}={}", value?))).collect()
@@ -37,6 +38,7 @@ impl Viewpoint {
             "select" => store(&mut self.selected, read_thing(value)),
             "why" => store(&mut self.why, read_question(value)),
             "asked" => store(&mut self.asked, read_moment(value)),
+            "reason" => store(&mut self.reason, number(value).map(RecordId)),
             "note" => {
                 self.read_note(value);
                 true

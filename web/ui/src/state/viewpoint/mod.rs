@@ -10,9 +10,9 @@ mod tests;
 
 use std::time::Duration;
 
-use raftarium_sim::Timeline;
 use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Question, Thing};
+use raftarium_sim::{RecordId, Timeline};
 use yew::AttrValue;
 
 /// The largest number of characters in a note. A longer one would push the cluster off a phone's screen.
@@ -40,6 +40,8 @@ pub(crate) struct Viewpoint {
     why: Option<Question>,
     /// The moment of the question, if it is not the displayed one.
     asked: Option<Moment>,
+    /// The sentence whose reason is open, named by the first record of its episode.
+    reason: Option<RecordId>,
     note: AttrValue,
     /// A sentence about the first part of the link that could not be read.
     flaw: Option<String>,

@@ -2,19 +2,21 @@
 
 use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Question, Thing};
-use raftarium_sim::{PacketId, PacketView, Record, Timeline, TraceEvent};
+use raftarium_sim::{PacketId, PacketView, Record, RecordId, Timeline, TraceEvent};
 
 use crate::state::address::AHEAD_MAX;
 use crate::state::lab::why::selection;
+use crate::state::panels::{OpenReason, ReasonPlace};
 use crate::state::viewpoint::{LOOK_AHEAD, Moment, link, note_of};
-use crate::state::{About, Selection, Side, State, Viewpoint};
+use crate::state::{About, Selection, Side, State, Table, Told, Viewpoint};
 use crate::widgets::seconds;
 
 impl State {
     /// Returns the time for a link to the screen. `None` at the start of a run, unless the reader has something to read
     /// there. The run then plays at once.
     pub(crate) fn time_of_link(&self) -> Option<Instant> {
-        let has_card = self.panels.selection != Selection::Nothing || self.panels.why.is_some();
+        let has_card =
+            self.panels.selection != Selection::Nothing || self.panels.why.is_some() || self.shown_reason().is_some();
         let now = self.playback.now;
         (now > Instant::ZERO || has_card || !self.place.note().trim().is_empty()).then_some(now)
     }
@@ -34,9 +36,23 @@ impl State {
             selected: self.selected_thing(),
             why: why.map(|why| why.explanation.question),
             asked: why.map(|why| why.asked).filter(|asked| *asked != shown),
+            reason: self.shown_reason(),
             note,
             flaw: None,
         }
+    }
+
+    /// Returns the sentence whose reason is on the screen.
+    fn shown_reason(&self) -> Option<RecordId> {
+        let OpenReason { began, place } = self.panels.reason?;
+        let is_visible = place == ReasonPlace::Headline || self.panels.table == Table::History;
+        (is_visible && self.tells(began)).then_some(began)
+    }
+
+    /// Whether the headline or the history has the sentence that began with this record.
+    fn tells(&self, began: RecordId) -> bool {
+        let told = Told::of(&self.shown());
+        told.headline.iter().chain(&told.history).any(|line| line.began == began)
     }
 
     /// Returns the selected object. `None` for a server that joins later, because it has no card yet.
@@ -56,7 +72,7 @@ impl State {
         if viewpoint == Viewpoint::default() {
             return;
         }
-        let Viewpoint { event, inspects_b, selected, why, asked, note, flaw } = viewpoint;
+        let Viewpoint { event, inspects_b, selected, why, asked, reason, note, flaw } = viewpoint;
         let mut flaws = Vec::from_iter(flaw);
         let earlier_notice = self.notice.take();
 
@@ -69,6 +85,13 @@ impl State {
         }
         if let Some(question) = why {
             flaws.extend(self.ask_at(question, asked).err());
+        }
+        match reason {
+            Some(began) if self.tells(began) => {
+                self.panels.reason = Some(OpenReason { began, place: ReasonPlace::Headline });
+            }
+            Some(_) => flaws.push("The link asks for the reason of a sentence that this run doesn't have.".to_owned()),
+            None => {}
         }
 
         // The question has selected its subject, but the sender may have followed a cause since then.

@@ -10,6 +10,7 @@ use super::*;
 use crate::facts::route::Route;
 use crate::fixture::{after, at, request_to, start};
 use crate::state::address::{Address, Asked, parse};
+use crate::state::panels::{OpenReason, ReasonPlace};
 use crate::state::{
     Action, Entry, OpenAction, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, Side, State,
 };
@@ -236,4 +237,20 @@ fn no_question_about_a_strange_object_panics() {
             assert_ne!(reader.notice.is_some(), reader.panels.why.is_some(), "{asks} {thing}");
         }
     }
+}
+
+#[test]
+fn a_link_has_the_open_reason_of_a_sentence() {
+    let compare = RunAction::Compare("pre_vote:true".parse().expect("a difference"));
+    for before in [vec![], vec![compare.into(), PanelAction::LookInto(Side::B).into()]] {
+        let sender = after(isolated(), before);
+        let reason = OpenReason { began: sender.shown().run.headline.line.began, place: ReasonPlace::Headline };
+        let sender = after(sender, [PanelAction::ShowReason(Some(reason)).into()]);
+
+        let reader = reader_of(&sender);
+
+        assert_eq!(reader.panels.reason, Some(reason));
+        assert_eq!(after(reader, [RunAction::Do(Command::HealAll).into()]).panels.reason, None);
+    }
+    assert!(open(start(), "#seed=42&at=500&reason=99999").notice.is_some());
 }

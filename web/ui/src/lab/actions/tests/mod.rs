@@ -1,5 +1,6 @@
 //! Tests that press the lab's actions, and then read what the cluster has done.
 
+mod comparison;
 mod orders;
 mod split_vote;
 

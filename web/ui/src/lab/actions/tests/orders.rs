@@ -12,7 +12,7 @@ use crate::facts::names::leader;
 use crate::fixture::{after, request};
 use crate::lab::actions::first::{crash_leader, heal, split, write};
 use crate::state::address::Address;
-use crate::state::{Action, PlaybackAction, RunAction, State};
+use crate::state::{Action, PlaybackAction, State};
 
 const FRAME_MS: u64 = 100;
 
@@ -48,7 +48,7 @@ impl Button {
     fn action(self, state: &State) -> Action {
         match self {
             Self::Write => write(state),
-            Self::CrashLeader => crash_leader(&state.run.view),
+            Self::CrashLeader => crash_leader(),
             Self::Split => split(&state.run.view),
             Self::Heal => heal(state),
         }
@@ -82,9 +82,10 @@ fn after_waiting(state: &State) -> Timeline {
     copy
 }
 
-/// Returns the servers that a press of Split cuts off.
-fn smaller_side(action: &Action) -> Vec<NodeId> {
-    let Action::Run(RunAction::Do(Command::Partition { groups })) = action else { panic!("{action:?}") };
+/// Returns the servers that the last press of Split has cut off.
+fn smaller_side(state: &State) -> Vec<NodeId> {
+    let commands = state.commands_so_far();
+    let Some(Command::Partition { groups }) = commands.last().map(|timed| &timed.command) else { panic!("no split") };
     groups.concat()
 }
 
@@ -118,9 +119,9 @@ fn every_order_of_the_four_buttons_tells_the_story(part: Part) {
         for (&button, pause) in order.iter().zip([first, between, between, between]) {
             state = watch(state, pause);
             let action = button.action(&state);
-            state = after(state, [action.clone()]);
+            state = after(state, [action]);
             match button {
-                Button::Split => assert_other_side_elects(&state, &smaller_side(&action), &case),
+                Button::Split => assert_other_side_elects(&state, &smaller_side(&state), &case),
                 Button::Heal => assert_write_commits(&state, &case),
                 Button::Write | Button::CrashLeader => {}
             }

@@ -163,6 +163,10 @@ mod tests {
                 for verb in VERBS.iter().filter(|verb| verb.on == subject.on()) {
                     let commands = match scene.action(verb, subject) {
                         Action::Run(RunAction::DoAll(commands)) => commands,
+                        Action::Run(RunAction::Aim(aim, pattern)) => {
+                            let resolved = crate::facts::aims::resolve(aim, &pattern, view, timeline.world());
+                            resolved.map_or(Vec::new(), |resolved| resolved.commands)
+                        }
                         Action::Panel(PanelAction::Fill(form)) => {
                             let mut sheet = Sheet::new(form, view, timeline.world());
                             // A form without a change has no effect.

@@ -6,12 +6,12 @@ use raftarium_sim::why::Asks;
 use raftarium_sim::{Command, DiskSettings, LinkSettings, ServerView, View, World};
 
 use crate::common::moves;
+use crate::facts::aims::{self, Aim};
 use crate::facts::digest::Digest;
 use crate::facts::forms::presets::preset;
 use crate::facts::forms::{Fault, Form, settings};
 use crate::facts::names;
 use crate::facts::reach::is_cut;
-use crate::facts::repairs::repairs;
 use crate::lab::actions::verbs::Verb;
 use crate::lab::actions::verbs::verb::Does;
 use crate::lab::questions;
@@ -28,21 +28,23 @@ pub(crate) struct Scene<'a> {
     pub(crate) table: Table,
     /// A summary of the trace, if it is available.
     pub(crate) digest: Option<&'a Digest>,
+    /// Whether actions also apply to a second cluster.
+    is_compared: bool,
 }
 
 impl<'a> Scene<'a> {
     /// Returns a scene with nothing but the cluster.
     #[cfg(test)]
     pub(crate) fn of(view: &'a View, world: &'a World) -> Self {
-        Self { view, world, chaos: None, schedule: &[], table: Table::Logs, digest: None }
+        Self { view, world, chaos: None, schedule: &[], table: Table::Logs, digest: None, is_compared: false }
     }
 }
 
 /// Calls `look` with the data that menus and forms need.
 pub(crate) fn with_scene<T>(state: &State, look: impl FnOnce(&Scene<'_>) -> T) -> T {
     let (view, chaos, schedule) = (&*state.run.view, state.run.chaos, &state.run.schedule[..]);
-    let table = state.panels.table;
-    state.run.with_world(|world| look(&Scene { view, world, chaos, schedule, table, digest: Some(&state.run.digest) }))
+    let (table, digest, is_compared) = (state.panels.table, Some(&*state.run.digest), state.run.other.is_some());
+    state.run.with_world(|world| look(&Scene { view, world, chaos, schedule, table, digest, is_compared }))
 }
 
 /// Returns the action for a verb at this moment.
@@ -91,18 +93,24 @@ impl Scene<'_> {
 
     /// Returns the reason why the verb is impossible now, as a sentence. `None` if it is possible.
     pub(crate) fn refusal(&self, verb: &Verb, subject: Subject) -> Option<String> {
-        match self.action(verb, subject) {
-            Action::Run(RunAction::DoAll(commands)) => {
-                // A membership change with a new server cannot be checked before that server exists.
-                let new = self.view.servers.len() as u64;
-                let of_new = |change: &Change| change.node().0 > new;
-                let known = |command: &&Command| !matches!(command, Command::ChangeMembership { changes, .. } if changes.iter().any(of_new));
-                let error = commands.iter().filter(known).find_map(|command| self.world.check(command).err())?;
-                Some(crate::widgets::sentence(&error.to_string()))
-            }
-            Action::Notice(NoticeAction::Complain(_, why)) => Some(why),
-            _ => None,
-        }
+        let commands = match self.action(verb, subject) {
+            Action::Run(RunAction::DoAll(commands)) => commands,
+            // The other cluster may have a server for the action.
+            Action::Run(RunAction::Aim(_, pattern)) if self.is_compared && pattern.is_empty() => return None,
+            Action::Run(RunAction::Aim(aim, pattern)) => match aims::resolve(aim, &pattern, self.view, self.world) {
+                Ok(resolved) => resolved.commands,
+                Err(why) => return Some(why),
+            },
+            Action::Notice(NoticeAction::Complain(_, why)) => return Some(why),
+            _ => return None,
+        };
+
+        // A membership change with a new server cannot be checked before that server exists.
+        let new = self.view.servers.len() as u64;
+        let of_new = |change: &Change| change.node().0 > new;
+        let known = |command: &&Command| !matches!(command, Command::ChangeMembership { changes, .. } if changes.iter().any(of_new));
+        let error = commands.iter().filter(known).find_map(|command| self.world.check(command).err())?;
+        Some(crate::widgets::sentence(&error.to_string()))
     }
 
     pub(crate) fn is_old_leader(&self, subject: Subject) -> bool {
@@ -149,9 +157,7 @@ impl Scene<'_> {
 
     /// Takes a snapshot on each server that has applied entries in its log.
     pub(crate) fn take_snapshots(&self) -> Action {
-        let commands = self.view.servers.iter().map(|server| Command::Compact { server: server.id });
-        let possible = commands.filter(|command| self.world.check(command).is_ok());
-        all(possible.collect(), "No server has applied entries that a snapshot could replace. Press Write first.")
+        aimed(Aim::Snapshots)
     }
 
     /// Opens a tab, or returns to the logs if that tab is already open.
@@ -162,7 +168,7 @@ impl Scene<'_> {
     /// Ends all faults, and those that come back.
     pub(crate) fn heal(&self) -> Action {
         if self.schedule.is_empty() {
-            return all(repairs(self.world, self.view), "There are no faults to heal.");
+            return aimed(Aim::Heal);
         }
         RunAction::EndRepeat(None).into()
     }
@@ -184,11 +190,11 @@ impl Scene<'_> {
         all(commands, "All servers already have these settings.")
     }
 
-    /// Sends a command to the first follower that runs.
-    pub(crate) fn ask_follower(&self, ask: impl FnOnce(NodeId) -> Command) -> Action {
+    /// Crashes the first follower that runs.
+    pub(crate) fn crash_follower(&self) -> Action {
         match self.view.servers.iter().find(|server| server.role == Some(Role::Follower)) {
-            Some(follower) => one(ask(follower.id)),
-            None => cannot("There is no follower now."),
+            Some(follower) => RunAction::Aim(Aim::Followers, vec![Command::Crash { server: follower.id }]).into(),
+            None => cannot(aims::NO_FOLLOWER),
         }
     }
 
@@ -216,28 +222,33 @@ impl Scene<'_> {
         servers.map(|server| Command::MakeMistakes { server, mistakes: Mistakes::NONE }).collect()
     }
 
-    /// Sends a command to the leader of the latest term.
-    pub(crate) fn ask_leader(&self, ask: impl FnOnce(NodeId) -> Command) -> Action {
-        match names::leader(self.view) {
-            Some(leader) => one(ask(leader.id)),
-            None => cannot("There is no leader now, and only a leader can do this."),
-        }
-    }
-
-    /// Lets the leader change the membership.
-    pub(crate) fn change(&self, changes: Vec<Change>) -> Action {
-        self.ask_leader(|server| Command::ChangeMembership { server, changes, how: Transition::Auto })
-    }
-
     /// Adds a new server, and lets the leader change the membership.
     pub(crate) fn with_new_server(&self, changes: impl FnOnce(NodeId) -> Vec<Change>) -> Action {
-        match self.change(changes(NodeId(self.view.servers.len() as u64 + 1))) {
-            Action::Run(RunAction::DoAll(change)) => {
-                RunAction::DoAll([vec![Command::AddServer], change].concat()).into()
-            }
-            refused => refused,
-        }
+        let changes = changes(NodeId(self.view.servers.len() as u64 + 1));
+        RunAction::Aim(Aim::Leader, vec![Command::AddServer, change_of(changes)]).into()
     }
+}
+
+/// Stands for the leader in a pattern. Each cluster replaces it with its own leader.
+const LEADER: NodeId = NodeId(0);
+
+/// Lets the leader change the membership.
+pub(crate) fn change(changes: Vec<Change>) -> Action {
+    RunAction::Aim(Aim::Leader, vec![change_of(changes)]).into()
+}
+
+const fn change_of(changes: Vec<Change>) -> Command {
+    Command::ChangeMembership { server: LEADER, changes, how: Transition::Auto }
+}
+
+/// Lets the leader hand over to another server.
+pub(crate) fn transfer(to: NodeId) -> Action {
+    RunAction::Aim(Aim::Leader, vec![Command::Transfer { server: LEADER, to }]).into()
+}
+
+/// Returns the action for an aim that needs no pattern.
+pub(crate) fn aimed(aim: Aim) -> Action {
+    RunAction::Aim(aim, Vec::new()).into()
 }
 
 fn cannot(why: &str) -> Action {

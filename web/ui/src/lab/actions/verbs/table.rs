@@ -10,8 +10,9 @@ use raftarium_sim::{
     Protection,
 };
 
+use crate::facts::aims::Aim;
 use crate::facts::forms::{Fault, Form};
-use crate::lab::actions::verbs::scene::{all, one};
+use crate::lab::actions::verbs::scene::{aimed, all, change, one, transfer};
 use crate::lab::actions::verbs::verb::Group::{
     Attacks, Buttons, Carries, Chaos as Random, Clock, Crashes, Disk, Faults, First, Log, Members, Page, Settings, Time,
 };
@@ -85,10 +86,10 @@ pub(crate) static VERBS: &[Verb] = &[
     server(Clock, ("Set back", "Set the clock of {} back"), "The clock jumps back by 100 ms.", "jump skew ntp", |_, server| one(Command::JumpClock { server, by_us: -JUMP_US })),
     server(Clock, ("Repair the clock", "Repair the clock of {}"), "The clock runs at the right speed again.", "skew drift fix normal", |_, server| one(Command::SetClock { server, drift_ppm: 0 })),
     server(Clock, ("Clock settings", "Change the clock settings of {}"), "Choose how far the clock drifts or jumps.", "set skew drift jump", |_, server| PanelAction::Fill(Form::Clock(server)).into()).asks_more(),
-    server(Members, ("Make it leader", "Transfer leadership to {}"), "The leader brings the server up to date, and then hands over.", "transfer leadership hand over", |scene, to| scene.ask_leader(|server| Command::Transfer { server, to })),
-    server(Members, ("Make it a voter", "Make {} a voter"), "The leader adds the server as a voter, or promotes it.", "promote add member membership", |scene, id| scene.change(vec![Change::AddVoter(id)])),
-    server(Members, ("Make it a learner", "Make {} a learner"), "The server receives the log, but does not vote.", "demote add non-voter member membership", |scene, id| scene.change(vec![Change::AddLearner(id)])),
-    server(Members, ("Remove it", "Remove {} from the cluster"), "The leader removes the server from the membership.", "member membership leave", |scene, id| scene.change(vec![Change::Remove(id)])),
+    server(Members, ("Make it leader", "Transfer leadership to {}"), "The leader brings the server up to date, and then hands over.", "transfer leadership hand over", |_, to| transfer(to)),
+    server(Members, ("Make it a voter", "Make {} a voter"), "The leader adds the server as a voter, or promotes it.", "promote add member membership", |_, id| change(vec![Change::AddVoter(id)])),
+    server(Members, ("Make it a learner", "Make {} a learner"), "The server receives the log, but does not vote.", "demote add non-voter member membership", |_, id| change(vec![Change::AddLearner(id)])),
+    server(Members, ("Remove it", "Remove {} from the cluster"), "The leader removes the server from the membership.", "member membership leave", |_, id| change(vec![Change::Remove(id)])),
     server(Members, ("Replace it", "Replace {} with a new server"), "The leader adds a new server and removes this one, in one change.", "member membership swap", |scene, id| scene.with_new_server(|new| vec![Change::AddVoter(new), Change::Remove(id)])),
     server(Members, ("Leave joint membership", "Make {} leave the joint membership"), "The leader completes a membership change that is in progress.", "member", |_, server| one(Command::LeaveJoint { server })),
     server(Members, ("Change membership", "Change the membership through {}"), "Add, promote or remove several servers in one step.", "add remove promote demote joint consensus voter learner", |_, server| PanelAction::Fill(Form::Members(server)).into()).asks_more(),
@@ -155,8 +156,8 @@ pub(crate) static VERBS: &[Verb] = &[
     cluster(First, ("Redo", "Redo"), "Redo the next action.", "forward again", |_| RunAction::Redo.into()).key("y"),
     why(On::Cluster, Asks::NoLeader, ("Why is there no leader?", "Why is there no leader?"), "Show which votes are missing, or when the next election starts.", "reason cause explain leaderless no leader").key("w"),
     why(On::Cluster, Asks::Broken, ("Why was a rule broken?", "Why was a rule broken?"), "Show the events that led to the violation.", "reason cause explain violation"),
-    cluster(Faults, ("Crash a follower", "Crash a follower"), "A follower loses power.", "kill stop power failure down node", |scene| scene.ask_follower(|server| Command::Crash { server })),
-    cluster(Faults, ("Isolate the leader", "Isolate the leader"), "All links of the leader are cut in both directions.", "cut off partition disconnect split brain two leaders", |scene| scene.ask_leader(|server| Command::Isolate { server })),
+    cluster(Faults, ("Crash a follower", "Crash a follower"), "A follower loses power.", "kill stop power failure down node", |scene| scene.crash_follower()),
+    cluster(Faults, ("Isolate the leader", "Isolate the leader"), "All links of the leader are cut in both directions.", "cut off partition disconnect split brain two leaders", |_| aimed(Aim::IsolateLeader)),
     cluster(Faults, ("Split the network", "Split the network"), "Divide the servers into two or more groups.", "partition divide bridge split brain two leaders", |_| PanelAction::Fill(Form::Split).into()).asks_more(),
     cluster(Faults, ("Cause a split vote", "Cause a split vote"), "The leader crashes, and several servers start an election at once. Nobody wins it.", "tie draw two candidates election timeout simultaneous", |_| RunAction::SplitVote.into()).key("v"),
     cluster(Faults, ("Let a link flap", "Let a link flap"), "The link is cut again and again, on a schedule.", "flapping schedule repeat periodic intermittent unstable flaky network every seconds", |scene| scene.flap()).asks_more(),
@@ -179,7 +180,7 @@ pub(crate) static VERBS: &[Verb] = &[
     tool(Tool::Crdts, "Sell tickets on both sides of a split.", "crdts synchronizer sync sell last tickets with without raft counter shares merge eventual consistency available"),
     tool(Tool::Security, "Forge a message, and then encrypt.", "secure channel encryption encrypted tls noise authentication attacker hacker forged message protection"),
     cluster(Buttons, ("Write", "Write"), "A client asks the leader to store the next number in x.", "put propose request", |scene| scene.write(None)),
-    cluster(Buttons, ("Crash the leader", "Crash the leader"), "The leader loses power. The others elect a new one.", "kill stop power failure failover down node", |scene| scene.ask_leader(|server| Command::Crash { server })),
+    cluster(Buttons, ("Crash the leader", "Crash the leader"), "The leader loses power. The others elect a new one.", "kill stop power failure failover down node", |_| aimed(Aim::CrashLeader)),
     cluster(Buttons, ("Heal", "Heal"), "All links, disks and clocks work normally again, and crashed members restart.", "clear all faults links repair restart mend fix everything connect partition", |scene| scene.heal()).key("h"),
     cluster(Time, ("Play or pause", "Play or pause"), "Start or stop the simulation.", "start stop run", |_| PlaybackAction::PlayOrPause.into()).key("Space"),
     cluster(Time, ("One event forward", "One event forward"), "Go to the next event.", "step next", |_| PlaybackAction::StepForward.into()).key("→"),

@@ -46,7 +46,7 @@ pub(crate) enum Task {
 }
 
 /// The speed of the displayed cluster.
-#[derive(Clone, Copy, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Cluster {
     servers: u32,
     latency: Duration,
@@ -93,7 +93,7 @@ const REHEARSALS: u32 = 200;
 const CRASHES: u32 = 200;
 
 impl Cluster {
-    fn of(setup: &Setup) -> Self {
+    pub(crate) fn of(setup: &Setup) -> Self {
         Self {
             servers: setup.servers,
             latency: setup.link.latency_max,
