@@ -240,7 +240,7 @@ test("forms set a disk, a clock, a later crash, and the settings of servers", as
   const form = person.form(`Settings of ${id}`);
   await form.getByRole("checkbox", { name: "Leader stickiness" }).uncheck();
   await form.getByRole("button", { name: "Change" }).click();
-  await person.reported("leader_stickiness");
+  await person.reported("needs “Leader stickiness”");
   await form.getByRole("combobox", { name: "For" }).selectOption("all servers");
   await person.form("Settings of all servers").waitFor();
   await person.page.keyboard.press("Escape");
