@@ -1,9 +1,11 @@
 //! Plays seeded visits frame by frame at "Auto". In each frame, the headline, its meter and the marks in the logs must
 //! agree with each other and with the servers. No sentence may leave before it can have been read. If a sentence says that
-//! writes can or can't commit, then a write in a copy of the run must do the same.
+//! writes can or can't commit, then a write in a copy of the run must do the same. If no write commits there after a
+//! fault, the sentence must warn of that. In a comparison, all this holds for both clusters.
 //!
 //! `RAFTARIUM_SEEDS=17 cargo test -p raftarium-ui visits -- --include-ignored --nocapture` prints the sentences of a visit.
 
+mod members;
 mod writes;
 
 use std::collections::BTreeSet;
@@ -19,14 +21,18 @@ use raftarium_sim::stage::{new_part, words};
 use raftarium_sim::story::{Counts, Line, Meter, Topic};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::swarm::operator::Goal;
-use raftarium_sim::{ClientId, Command, DiskSettings, Op, Pace, ReadBy, Retries, ServerView, Setup, View};
+use raftarium_sim::{
+    ClientId, Command, DiskSettings, LinkSettings, Op, Pace, PacketClass, ReadBy, Retries, ServerView, Setup, View,
+};
 
-use self::writes::{Claim, check_reach};
+use self::members::Members;
+use self::writes::{Claim, check_traffic, check_warning};
 use crate::common::logs::marks::Marks;
 use crate::facts::names;
 use crate::fixture::after;
 use crate::lab::actions::first;
 use crate::lab::actions::verbs::scene::with_scene;
+use crate::lab::tools::press_any_task;
 use crate::state::lab::tools::Order;
 use crate::state::{Action, PlaybackAction, RunAction, State};
 
@@ -34,7 +40,7 @@ const FRAME_MS: u64 = 50;
 const ACTIONS: usize = 8;
 
 /// Parts of the sentences that all visits together must show.
-const KINDS: [&str; 35] = [
+const KINDS: [&str; 40] = [
     "asks for votes",
     "and leads term",
     "split the vote",
@@ -69,6 +75,11 @@ const KINDS: [&str; 35] = [
     " old and ",
     "which is a quorum",
     "which is no majority",
+    "with working disks",
+    "answers no write",
+    "may stop writes",
+    "is no longer a member",
+    "The change needs",
     "will break the tie",
 ];
 
@@ -77,6 +88,14 @@ struct Visit {
     /// The real milliseconds that the visitor still needs for the headline.
     unread_ms: u64,
     seen: BTreeSet<&'static str>,
+    /// The second cluster exists only in a comparison.
+    clusters: [Cluster; 2],
+}
+
+/// What the test remembers about a cluster.
+#[derive(Default)]
+struct Cluster {
+    members: Members,
     /// The last claim that a copy has confirmed, and the circumstances in which it did.
     confirmed: Option<(Claim, String)>,
 }
@@ -93,14 +112,35 @@ impl Visit {
             setup.raft.mistakes = Mistakes::NONE.with_votes_to_win(votes).with_copies_to_commit(copies);
         }
 
-        let state = Rc::new(State::new(setup, true));
-        Self { unread_ms: reading_ms(&state.run.headline.line.text), state, seen: BTreeSet::new(), confirmed: None }
+        let mut state = Rc::new(State::new(setup, true));
+        if dice.one_in(4) {
+            let raft = &state.run.setup.raft;
+            let differences = [format!("pre_vote:{}", !raft.pre_vote), format!("check_quorum:{}", !raft.check_quorum)];
+            let difference = differences[dice.below(2) as usize].parse().expect("the setting exists");
+            state = after(state, [RunAction::Compare(difference).into()]);
+            assert!(state.run.other.is_some(), "the comparison has begun");
+        }
+
+        let unread_ms = reading_ms(&state.run.headline.line.text);
+        Self { unread_ms, state, seen: BTreeSet::new(), clusters: Default::default() }
     }
 
-    fn act(&mut self, actions: Vec<Action>) {
-        let before = Rc::clone(&self.state.run.headline.line);
-        self.state = after(Rc::clone(&self.state), actions);
-        self.show(&before);
+    /// Does something in the lab, or presses a button of a tool.
+    fn act(&mut self, dice: &mut Random) {
+        let before = Rc::clone(&self.state);
+        if dice.one_in(8) {
+            press_any_task(dice, &mut |action| {
+                self.state = after(Rc::clone(&self.state), [action]);
+                State::clone(&self.state)
+            });
+        } else {
+            self.state = after(Rc::clone(&before), draw(&before, dice));
+        }
+        self.show(&before.run.headline.line);
+
+        for (old, new) in clusters(&before).zip(clusters(&self.state)) {
+            check_warning(&old.run.view, new);
+        }
     }
 
     fn watch(&mut self, real_ms: u64) {
@@ -131,26 +171,46 @@ impl Visit {
             self.seen.extend(KINDS.iter().filter(|kind| line.text.contains(**kind)));
         }
 
-        let view = &self.state.run.view;
-        // Once a rule is broken, equal indexes no longer prove equal entries.
-        if view.violations.is_empty() {
-            check_marks(line, &self.state);
-            line.meter.iter().for_each(|meter| check_meter(line, meter, view));
-            check_meter_of_lab(line, self.state.run.headline.meter.as_deref().expect("the lab has a meter"), view);
-            self.check_claim();
+        for (cluster, state) in self.clusters.iter_mut().zip(clusters(&self.state)) {
+            cluster.check(state);
         }
+    }
+}
+
+/// Returns the state of the cluster, and then that of the second cluster of a comparison.
+fn clusters(state: &State) -> impl Iterator<Item = &State> {
+    [state].into_iter().chain(state.run.other.as_ref().map(|other| &other.state))
+}
+
+impl Cluster {
+    fn check(&mut self, state: &State) {
+        let (line, view) = (&state.run.headline.line, &state.run.view);
+        let meter = state.run.headline.meter.as_deref().expect("the lab has a meter");
+
+        // Once a rule is broken, equal indexes no longer prove equal entries.
+        if !view.violations.is_empty() {
+            return;
+        }
+
+        check_marks(line, state);
+        line.meter.iter().for_each(|meter| check_meter(line, meter, view));
+        check_meter_of_lab(line, meter, view);
+        self.members.follow(view);
+        self.members.check(line, meter, view);
+        check_traffic(line, view);
+        self.check_claim(state);
     }
 
     /// Tries the sentence's claim about writes. A copy takes long, so the same claim is tried again only after a command, or after
     /// a server has changed its role, its term or its members.
-    fn check_claim(&mut self) {
-        let run = &self.state.run;
+    fn check_claim(&mut self, state: &State) {
+        let run = &state.run;
         let Some(claim) = Claim::of(&run.headline.line.text) else { return };
 
         let servers = Vec::from_iter(run.view.servers.iter().map(|it| (it.role, it.term, &it.membership)));
         let tried = Some((claim, format!("{} {servers:?}", run.version)));
         if self.confirmed != tried {
-            assert!(claim.holds(&self.state), "“{}” is false in a copy", run.headline.line.text);
+            assert!(claim.holds(state), "“{}” is false in a copy", run.headline.line.text);
             self.confirmed = tried;
         }
     }
@@ -223,7 +283,7 @@ fn check_meter(line: &Line, meter: &Meter, view: &View) {
 /// Checks the meter that the lab shows beside `line`, and the count that the sentence states.
 fn check_meter_of_lab(line: &Line, meter: &Meter, view: &View) {
     match meter.counts {
-        Counts::Reach | Counts::Group => check_reach(meter, view),
+        Counts::Reach | Counts::Group => {}
         _ if line.meter.as_ref() == Some(meter) => return,
         // The count of a vote or a write that goes on behind the sentence.
         _ => {
@@ -236,7 +296,7 @@ fn check_meter_of_lab(line: &Line, meter: &Meter, view: &View) {
     let counts =
         Vec::from_iter(meter.groups.iter().map(|group| format!("{} of {}", group.counted.len(), group.voters)));
     let (says, context) = (|words: &str| line.text.contains(words), format!("“{}” with {meter:?}", line.text));
-    assert!(!says(" voters, ") || counts.iter().all(|count| says(count)), "{context}");
+    assert!(!says(" voters, ") && !says(" voters with ") || counts.iter().all(|count| says(count)), "{context}");
     assert!(
         !["reaches a ", "which is a ", "Writes stop until"].into_iter().any(says) || meter.is_enough(),
         "{context}"
@@ -260,7 +320,9 @@ fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
     let command = |command| vec![RunAction::Do(command).into()];
     let ask = |server, op| vec![RunAction::Ask { client, server, op, retries: None }.into()];
     let change = |changes, how| Command::ChangeMembership { server: leader, changes, how };
-    match dice.below(45) {
+    let most = |dice: &mut Random| Vec::from_iter(view.servers.iter().map(|it| it.id).filter(|_| !dice.one_in(3)));
+    let all = |commands| vec![RunAction::DoAll(commands).into()];
+    match dice.below(58) {
         0..=7 => vec![first::write(state)],
         8 | 9 => command(Command::Crash { server: leader }),
         10 => vec![first::split(view)],
@@ -310,6 +372,28 @@ fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
         40 | 41 => command(change(vec![Change::Remove(server), Change::Remove(other)], Transition::JointUntilLeft)),
         42 => command(Command::Clog { from: leader, to: server, both: false }),
         43 => vec![with_scene(state, |scene| scene.disk(server, |disk| DiskSettings { stalled: true, ..disk }))],
+        44..=46 => command(change(vec![Change::Remove(server)], Transition::Auto)),
+        47 => all(vec![Command::Isolate { server }, change(vec![Change::Remove(server)], Transition::Auto)]),
+        48..=51 => {
+            let is_full = dice.one_in(4);
+            let settings = DiskSettings { stalled: !is_full, full: is_full, ..state.run.setup.disk };
+            all(most(dice).into_iter().map(|server| Command::SetDisk { server, settings }).collect())
+        }
+        52 => all(most(dice).into_iter().map(|server| Command::Pause { server }).collect()),
+        53 => {
+            let loss_ppm = dice.choose(&[100_000, 900_000, 1_000_000]);
+            command(Command::SetAllLinks { settings: LinkSettings { loss_ppm, ..state.run.setup.link } })
+        }
+        54 => {
+            let latency = Duration::from_millis(dice.choose(&[20, 400]));
+            let settings = LinkSettings { latency_min: latency, latency_max: latency, ..state.run.setup.link };
+            command(Command::SetAllLinks { settings })
+        }
+        55 | 56 => {
+            let class = dice.choose(&[PacketClass::Append, PacketClass::AppendReply, PacketClass::VoteRequest]);
+            let filter = |to| Command::Filter { from: leader, to, both: true, classes: vec![class] };
+            all(most(dice).into_iter().filter(|id| *id != leader).map(filter).collect())
+        }
         _ if dice.one_in(2) => vec![RunAction::SetChaos(Some(Chaos::Mild)).into()],
         _ => [Order::Choose(Some(Goal::Restarts(vec![server]))), Order::AllSteps]
             .map(|it| RunAction::Operate(it).into())
@@ -328,7 +412,7 @@ fn the_stage_is_true_and_can_be_read(part: Part) {
         visit.watch(dice.choose(&[3_000, 9_000, 9_000]));
 
         for _ in 0..ACTIONS {
-            visit.act(draw(&visit.state, dice));
+            visit.act(dice);
             visit.watch(dice.choose(&[300, 1_500, 2_500, 7_000, 7_000, 15_000]));
         }
         seen.append(&mut visit.seen);

@@ -20,8 +20,9 @@ const WRITES: u32 = 10;
 /// A pace that is much faster than a commit, so that the writes overlap.
 const OVERLAPPING: Pace = Pace::Every(Duration::from_millis(1));
 
-const IN_TURN: Task = Task { name: "Send 10 writes, one by one", stages: &[|state| load(state, Pace::Answered)] };
-const AT_ONCE: Task = Task { name: "Send 10 writes at once", stages: &[|state| load(state, OVERLAPPING)] };
+pub(super) const IN_TURN: Task =
+    Task { name: "Send 10 writes, one by one", stages: &[|state| load(state, Pace::Answered)] };
+pub(super) const AT_ONCE: Task = Task { name: "Send 10 writes at once", stages: &[|state| load(state, OVERLAPPING)] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let in_turn = outcome(state, Pace::Answered).unwrap_or(Outcome::Ahead("Each write waits for the previous one."));

@@ -20,8 +20,8 @@ use crate::widgets::count;
 /// The number of buyers on each side. Both sides together have more buyers than tickets.
 const BUYERS: u32 = TICKETS / 2 + 1;
 
-const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[partition, sell] };
-const MERGE: Task =
+pub(super) const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[partition, sell] };
+pub(super) const MERGE: Task =
     Task { name: "Heal, and merge", stages: &[|state| Ok(vec![with_scene(state, |scene| scene.heal())])] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {

@@ -76,3 +76,21 @@ fn return_focus(opener: Option<Element>) {
         None => focus(CLUSTER_BUTTON),
     }
 }
+
+/// Presses the button of a random task. `apply` returns the state after an action.
+#[cfg(test)]
+pub(super) fn press_any_task(dice: &mut raftarium_kit::Random, apply: &mut dyn FnMut(crate::state::Action) -> State) {
+    let tasks = [
+        quorum::REPLACE,
+        quorum::REPLACE,
+        quorum::RESTART,
+        quorum::WEAKEN,
+        crdts::SELL,
+        crdts::SELL,
+        crdts::MERGE,
+        benchmarker::IN_TURN,
+        benchmarker::AT_ONCE,
+        security::PLAIN,
+    ];
+    dice.choose(&tasks).perform(apply);
+}

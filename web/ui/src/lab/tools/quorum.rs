@@ -17,9 +17,9 @@ use crate::state::lab::tools::{Order, PATIENCE, Progress, cluster_status};
 use crate::state::{Dispatch, Operating, RunAction, State};
 use crate::widgets::{count, list};
 
-const REPLACE: Task = Task { name: "Replace a server", stages: &[replace] };
-const RESTART: Task = Task { name: "Restart a server", stages: &[restart] };
-const WEAKEN: Task = Task { name: "Crash servers, then try a restart", stages: &[weaken, restart] };
+pub(super) const REPLACE: Task = Task { name: "Replace a server", stages: &[replace] };
+pub(super) const RESTART: Task = Task { name: "Restart a server", stages: &[restart] };
+pub(super) const WEAKEN: Task = Task { name: "Crash servers, then try a restart", stages: &[weaken, restart] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
     let (status, operating) = (cluster_status(&state.run), Operating::of(&state.run));

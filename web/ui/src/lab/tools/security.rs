@@ -9,7 +9,7 @@ use crate::lab::actions::open_menu;
 use crate::lab::tools::task::{Actions, NO_FOLLOWER, Outcome, Task, followers, leader};
 use crate::state::{Action, Dispatch, PlaybackAction, RunAction, State, Subject, on};
 
-const PLAIN: Task = Task { name: "Forge a write", stages: &[|state| forge(state, Protection::None)] };
+pub(super) const PLAIN: Task = Task { name: "Forge a write", stages: &[|state| forge(state, Protection::None)] };
 const ENCRYPTED: Task = Task { name: "Go back, and encrypt first", stages: &[forge_again] };
 
 /// An attack with a forged entry.

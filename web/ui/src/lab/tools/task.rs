@@ -58,7 +58,7 @@ impl Task {
     }
 
     /// Carries out the stages and lets the run play, or complains. `apply` returns the state after an action.
-    fn perform(self, apply: &mut dyn FnMut(Action) -> State) {
+    pub(super) fn perform(self, apply: &mut dyn FnMut(Action) -> State) {
         for stage in self.stages {
             let mut state = apply(RunAction::Operate(Order::AwaitLeader).into());
             let actions = match stage(&state) {

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use raftarium_sim::core::{NodeId, Role};
-use raftarium_sim::story::{Counts, Meter};
-use raftarium_sim::{ClientId, Command, Op, Retries, ServerView, Timeline, View};
+use raftarium_sim::story::{Line, is_command, is_fault};
+use raftarium_sim::{
+    ClientId, Command, Op, Record, Request, RequestStatus, Retries, ServerView, Timeline, TraceEvent, View,
+};
 
 use crate::state::State;
 
@@ -16,6 +18,19 @@ const ATTEMPT: Duration = Duration::from_millis(150);
 /// A write that can commit may first need several elections.
 const ATTEMPTS_TO_COMMIT: usize = 100;
 const ATTEMPTS_TO_FAIL: usize = 20;
+/// Requests that are further apart are no constant traffic.
+const TRAFFIC_GAP: Duration = Duration::from_secs(1);
+
+/// Words that tell a visitor that writes have stopped, or may stop. A quorum under a changed rule promises nothing.
+const WARNINGS: [&str; 7] = [
+    "no write",
+    "can’t commit",
+    "can’t reach",
+    "may stop writes",
+    "which is no ",
+    "which is a quorum",
+    "is paused, so",
+];
 
 /// What a sentence says about a new write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,30 +100,32 @@ fn is_leader(server: &ServerView) -> bool {
     server.role == Some(Role::Leader)
 }
 
-/// Compares a meter that counts neither votes nor copies with the servers and their links.
-pub(super) fn check_reach(meter: &Meter, view: &View) {
-    let works = |server: &&ServerView| server.role.is_some() && !server.paused;
-    let is_open = |from, to| {
-        let is_cut = view.cuts.iter().any(|cut| (cut.from, cut.to) == (from, to));
-        !is_cut && !view.links.iter().any(|link| (link.from, link.to) == (from, to) && link.clogged)
+/// Checks that the sentence after a fault or a write warns, if no write can commit any more. The action has followed `before`.
+pub(super) fn check_warning(before: &View, state: &State) {
+    let (line, view) = (&state.run.headline.line, &state.run.view);
+    let is_fault_or_write = |record: &Record| match &record.what {
+        TraceEvent::Commanded(Command::Request { op, server: None, .. }) => matches!(op, Op::Put { .. }),
+        TraceEvent::Commanded(command) => is_fault(command),
+        _ => false,
     };
-    let reached_by = |server: &ServerView| {
-        let others = view.servers.iter().filter(works).map(|other| other.id);
-        let connected = others.filter(|other| is_open(server.id, *other) && is_open(*other, server.id));
-        BTreeSet::from_iter(connected.filter(|other| server.membership.is_voter(*other)))
-    };
-    let counted = BTreeSet::from_iter(meter.groups.iter().flat_map(|group| group.counted.iter().copied()));
-
-    let leader = view.servers.iter().filter(works).filter(|it| is_leader(it)).max_by_key(|it| it.term);
-    if let Some(leader) = leader {
-        assert_eq!((meter.counts, meter.by, counted), (Counts::Reach, leader.id, reached_by(leader)), "{meter:?}");
+    let last_command = state.run.all_records().iter().rfind(|it| is_command(it) && it.id.0 < view.records).cloned();
+    let is_news = last_command.is_some_and(|it| it.id.0 >= before.records && is_fault_or_write(&it));
+    if !is_news || !view.violations.is_empty() || WARNINGS.iter().any(|words| line.text.contains(words)) {
         return;
     }
 
-    // With several lists of members, a smaller group can be the one that has a majority.
-    let voters = view.servers.iter().filter(works).filter(|it| it.membership.is_voter(it.id));
-    let groups = Vec::from_iter(voters.map(reached_by));
-    let is_largest = groups.iter().all(|group| group.len() <= counted.len()) || meter.is_enough();
-    assert!(meter.counts == Counts::Group && is_largest, "{meter:?}");
-    assert!(groups.contains(&counted) || groups.is_empty() && counted.is_empty(), "{meter:?}");
+    assert!(Claim::Commits.holds(state), "“{}” doesn't say that writes have stopped", line.text);
+}
+
+/// Checks that a leader that is said to handle constant traffic has just had a request.
+pub(super) fn check_traffic(line: &Line, view: &View) {
+    let handles = |server: &&ServerView| line.text.contains(&format!("and {} handles them", server.id));
+    let Some(leader) = view.servers.iter().find(handles) else { return };
+
+    let is_recent = |request: &Request| match request.status {
+        RequestStatus::Waiting => true,
+        _ => view.now.since(request.asked) < TRAFFIC_GAP,
+    };
+    let has_work = view.requests.iter().any(|it| is_recent(it) && (it.server == leader.id || !it.direct));
+    assert!(has_work && !leader.paused, "“{}” with {:?}", line.text, view.requests.last());
 }
