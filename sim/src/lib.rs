@@ -72,6 +72,8 @@ pub use world::World;
 pub use world::backlog::QueueStatus;
 pub use world::clock::DRIFT_PPM_MAX;
 pub use world::driver::Driver;
+#[doc(hidden)]
+pub use world::members::Members;
 pub use world::recorded::RecordingsError;
 pub use world::script::{Script, Seen};
 pub use world::view::{

@@ -53,6 +53,11 @@ impl Default for DiskSettings {
 }
 
 impl DiskSettings {
+    /// Whether a write to this disk finishes.
+    pub(crate) const fn takes_writes(&self) -> bool {
+        !self.stalled && !self.full
+    }
+
     /// Checks all numbers.
     ///
     /// # Errors

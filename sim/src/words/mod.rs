@@ -2,6 +2,7 @@
 
 pub mod figure;
 pub mod hindsight;
+mod links;
 #[doc(hidden)]
 pub mod stage;
 pub mod story;

@@ -120,6 +120,11 @@ impl Clients {
         !self.backlog.is_empty() || self.minds.iter().any(|mind| mind.list.is_some())
     }
 
+    /// Whether a list sends its next request without waiting for an answer.
+    pub(crate) fn send_by_clock(&self) -> bool {
+        self.minds.iter().any(|mind| mind.list.as_ref().is_some_and(|list| list.next_at.is_some()))
+    }
+
     fn ids(&self) -> impl Iterator<Item = ClientId> {
         (1..).map(ClientId).take(self.minds.len())
     }

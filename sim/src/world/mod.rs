@@ -12,6 +12,7 @@ pub(crate) mod disk;
 pub(crate) mod driver;
 mod environment;
 pub(crate) mod execute;
+pub(crate) mod members;
 mod mend;
 mod network;
 pub(crate) mod packet;

@@ -1,9 +1,9 @@
 //! Each fault and each repair says whether writes can commit, and the meter shows the count behind it. The page's random visits
 //! try these claims in copies of their runs.
 
-use raftarium_sim::core::{Mistakes, NodeId, Settings};
+use raftarium_sim::core::{Change, Mistakes, NodeId, Settings, Transition};
 use raftarium_sim::story::Meter;
-use raftarium_sim::{ClientId, Command, DiskSettings, Op, Setup};
+use raftarium_sim::{ClientId, Command, DiskSettings, LinkSettings, Op, Pace, Setup};
 
 use super::Watched;
 
@@ -35,15 +35,28 @@ fn split(ids: &[u64]) -> Command {
     Command::Partition { groups: vec![ids.iter().copied().map(NodeId).collect()] }
 }
 
+fn stall(id: u64) -> Command {
+    Command::SetDisk { server: NodeId(id), settings: DiskSettings { stalled: true, ..Default::default() } }
+}
+
+fn remove(id: u64) -> Command {
+    Command::ChangeMembership { server: NodeId(1), changes: vec![Change::Remove(NodeId(id))], how: Transition::Auto }
+}
+
+fn put() -> Op {
+    Op::Put { key: "x".into(), value: "1".into() }
+}
+
+fn write() -> Command {
+    Command::Request { client: ClientId(1), server: None, op: put() }
+}
+
 fn cut_one_way(from: u64, to: u64) -> Command {
     Command::Cut { from: NodeId(from), to: NodeId(to), both: false }
 }
 
 #[test]
 fn one_rule_words_crashes_pauses_cuts_and_their_repairs() {
-    let stall =
-        |id| Command::SetDisk { server: NodeId(id), settings: DiskSettings { stalled: true, ..Default::default() } };
-
     // Each case has its actions, and the sentence after the last one. S1 leads.
     let cases = [
         (vec![vec![crash(5)]], "S5 crashes. S1 reaches a majority, so writes can commit."),
@@ -72,10 +85,18 @@ fn one_rule_words_crashes_pauses_cuts_and_their_repairs() {
         // S5 hears no heartbeats, but its requests for votes arrive, so the count doesn't decide.
         (
             vec![vec![cut_one_way(1, 5)]],
-            "The link from S1 to S5 is cut. S1 reaches 4 of 5 voters, which is a majority.",
+            "The link from S1 to S5 is cut. S1 reaches 4 of 5 voters, but S5’s elections may stop writes.",
         ),
         (vec![vec![stall(2)]], "The disk of S2 now finishes no writes. S1 reaches a majority, so writes can commit."),
-        (vec![vec![stall(1)]], "The disk of S1 now finishes no writes."),
+        (
+            vec![vec![stall(2)], vec![stall(3)], vec![stall(4)]],
+            "The disk of S4 now finishes no writes, and no majority is left. \
+             S1 reaches only 2 of 5 voters with working disks, so no write can commit.",
+        ),
+        (
+            vec![vec![stall(1)]],
+            "The disk of S1 now finishes no writes. S1 can’t write to its disk, so it answers no write.",
+        ),
     ];
 
     for (actions, sentence) in cases {
@@ -100,11 +121,72 @@ fn a_write_to_a_cluster_that_is_down_says_so() {
     let mut watched = Watched::new(Setup::default());
     watched.at_once((1..=5).map(crash), 1);
 
-    let op = Op::Put { key: "x".into(), value: "1".into() };
-    watched.act(Command::Request { client: ClientId(1), server: None, op }, 50);
+    watched.act(write(), 50);
 
     assert_eq!(watched.headline().detail(), "All servers are down, so no write can commit.");
     assert_eq!(watched.count(), ("largest group".into(), vec![]));
+}
+
+#[test]
+fn a_removed_server_is_no_voter_although_its_own_list_has_it() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(remove(5), 200);
+    assert!(watched.timeline.view().servers[4].membership.is_voter(NodeId(5)), "S5 never gets the entry");
+
+    watched.act(crash(2), 1);
+    assert_eq!(watched.headline().detail(), "S1 reaches a majority, so writes can commit.");
+
+    let stopped = "The largest group has only 2 of 4 voters, so no write can commit.";
+    watched.act(crash(1), 1);
+    assert_eq!((watched.headline().detail(), watched.count().1), (stopped, vec![3, 4]));
+
+    watched.wait(1_000);
+    assert_eq!(watched.headline().lead(), "S3 and S4 can’t reach a majority, so they lose every election.");
+
+    watched.act(write(), 400);
+    assert_eq!(watched.headline().text, format!("The client looks for a leader to take x=1. {stopped}"));
+
+    watched.at_once([crash(3), crash(4)], 1);
+    let why = watched.headline().explain(&watched.timeline);
+    assert!(why.contains("3 of 4 voters"), "{why}");
+}
+
+#[test]
+fn a_write_says_which_fault_stops_it() {
+    let lossy = Command::SetAllLinks { settings: LinkSettings { loss_ppm: 900_000, ..LinkSettings::default() } };
+    let cases = [
+        (
+            vec![stall(2), stall(3), stall(4)],
+            400,
+            "S1 can’t reach a majority with working disks, so it can’t commit x=1.",
+        ),
+        (vec![stall(1)], 400, "S1 can’t write to its disk, so the client gets no answer to x=1."),
+        (vec![lossy], 1, "S1 reaches 5 of 5 voters, but faulty links may stop writes."),
+    ];
+
+    for (faults, millis, sentence) in cases {
+        let mut watched = Watched::new(Setup::default());
+        watched.at_once(faults, 1);
+        watched.act(write(), millis);
+        assert!(watched.headline().text.ends_with(sentence), "{}", watched.headline().text);
+    }
+}
+
+#[test]
+fn requests_that_wait_behind_a_stuck_one_are_no_traffic() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(split(&[1, 2]), 1);
+    watched.act(Command::TimeOut { server: NodeId(4) }, 200);
+
+    let queue = |client, server| Command::Requests {
+        client: ClientId(client),
+        server: Some(NodeId(server)),
+        ops: vec![put(); 6],
+        pace: Pace::Answered,
+    };
+    watched.at_once([queue(1, 1), queue(2, 4)], 600);
+
+    assert_eq!(watched.headline().text, "S1 can’t reach a majority, so it can’t commit x=1.");
 }
 
 #[test]

@@ -149,7 +149,7 @@ fn a_change_of_the_members_needs_a_majority_like_a_write() {
         .act(Command::ChangeMembership { server: S1, changes: vec![Change::Remove(S3)], how: Transition::Auto }, 100);
 
     watched.assert_headline(
-        "S1 removes S3, but can’t reach a majority to commit this change. A majority is already 2 of 2.",
+        "S1 removes S3, but can’t reach a majority to commit this change. The change needs 2 of 2 voters.",
         "S2 has crashed",
     );
 }

@@ -216,7 +216,7 @@ fn a_new_server_is_one_sentence_with_the_new_majority() {
     watched.at_once([Command::AddServer, Command::ChangeMembership { server: S1, changes, how: Transition::Auto }], 1);
     assert_eq!(
         watched.running(),
-        ["S1 makes S6 a voter, and waits for a majority to confirm it. A majority is already 4 of 6."]
+        ["S1 makes S6 a voter, and waits for a majority to confirm it. The change needs 4 of 6 voters."]
     );
 
     watched.wait(300);

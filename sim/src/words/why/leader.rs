@@ -39,7 +39,8 @@ pub(super) fn none(look: &Look<'_>) -> Result<Vec<Cause>, NotSo> {
         causes.push(Cause::new(words, Thing::Cluster));
     }
     let candidates = || look.view.servers.iter().filter(|server| is_candidate(server));
-    if let Some(foremost) = candidates().max_by_key(|server| server.term) {
+    let members = look.view.members();
+    if let Some(foremost) = candidates().max_by_key(|server| (!members.is_outdated(server), server.term)) {
         causes.extend(round::missing(look, foremost));
     } else if let Some((server, deadline)) = next_to_stand(look) {
         let words = format!(
@@ -53,11 +54,12 @@ pub(super) fn none(look: &Look<'_>) -> Result<Vec<Cause>, NotSo> {
     Ok(causes)
 }
 
-/// Returns the server whose log is the most up-to-date. It knows the latest membership.
-fn foremost<'a>(look: &Look<'a>) -> Option<&'a ServerView> {
+/// Returns the voter with the best chance to be elected: it runs, and its log is the most up-to-date.
+pub(super) fn foremost<'a>(look: &Look<'a>) -> Option<&'a ServerView> {
+    let members = look.view.members();
     look.view.servers.iter().max_by_key(|server| {
         let last = server::last_of(server);
-        (server.role.is_some(), last.term, last.index)
+        (members.of(server).is_voter(server.id), server.role.is_some(), last.term, last.index)
     })
 }
 

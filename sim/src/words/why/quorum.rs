@@ -14,10 +14,10 @@ use crate::model::trace::{Record, TraceEvent};
 use crate::words::story::list;
 use crate::world::view::ServerView;
 
-/// Explains that a server cannot be elected, because it can exchange messages with too few voters of its membership.
+/// Explains that a server cannot be elected, because it can exchange messages with too few of the voters in effect.
 pub(super) fn out_of_reach(look: &Look<'_>, server: Option<&ServerView>) -> Option<Cause> {
     let server = server?;
-    let membership = &server.membership;
+    let membership = look.view.members().of(server);
     let stopped = |id: &NodeId| look.find(*id).is_none_or(|other| other.role.is_none() || other.paused);
     let cut = |id: &NodeId| look.is_cut(server.id, *id) || look.is_cut(*id, server.id);
     [membership.voters(), membership.outgoing()].into_iter().filter(|voters| !voters.is_empty()).find_map(|voters| {

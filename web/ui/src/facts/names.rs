@@ -59,7 +59,7 @@ pub(crate) fn server(server: &ServerView) -> String {
 
 /// Whether the server cannot reach a majority, because links are cut.
 pub(crate) fn is_cut_off(view: &View, server: NodeId) -> bool {
-    Reach::of(view).is_cut_off(server)
+    Reach::of(view).is_cut_off(server, view.members().in_effect())
 }
 
 /// The directions in which a link is cut.

@@ -1,6 +1,6 @@
 //! Finds the servers that can reach each other despite cut links.
 
-use raftarium_sim::core::NodeId;
+use raftarium_sim::core::{Membership, NodeId, Share};
 use raftarium_sim::{CutView, View};
 
 /// Whether the link from `from` to `to` is cut.
@@ -41,15 +41,13 @@ impl Reach {
         self.place(from, to).is_some_and(|at| self.cut[at])
     }
 
-    /// Whether cut links keep `server` from reaching a majority. The server itself counts, too.
-    pub(crate) fn is_cut_off(&self, server: NodeId) -> bool {
-        let names = (1..=self.count as u64).map(NodeId);
-        let joined = |other: &NodeId| *other == server || !self.is_cut(server, *other) && !self.is_cut(*other, server);
-        let alone = names
-            .clone()
-            .filter(|other| *other != server)
-            .any(|other| self.is_cut(server, other) || self.is_cut(other, server));
-        alone && names.filter(joined).count() * 2 <= self.count
+    /// Whether cut links keep `server` from reaching a majority of the voters. The server itself counts, too. Without `members`,
+    /// all servers are voters.
+    pub(crate) fn is_cut_off(&self, server: NodeId, members: Option<&Membership>) -> bool {
+        let is_joined = |other| other == server || !self.is_cut(server, other) && !self.is_cut(other, server);
+        let joined = (1..=self.count as u64).map(NodeId).filter(|other| is_joined(*other)).count();
+        let has_majority = members.map_or(joined * 2 > self.count, |it| Share::of(it, is_joined).is_majority());
+        joined < self.count && !has_majority
     }
 
     /// Returns the groups of connected servers, sorted by their first members. Each server is given by its index. A
@@ -97,8 +95,12 @@ mod tests {
         assert_eq!(Reach::new(5, &[]).groups(), [vec![0, 1, 2, 3, 4]]);
         let reach = Reach::new(5, &cuts(&[(1, 3), (1, 4), (1, 5), (2, 3), (2, 4), (2, 5)]));
         assert_eq!(reach.groups(), [vec![0, 1], vec![2, 3, 4]]);
-        let cut_off: Vec<bool> = (1..=5).map(|id| reach.is_cut_off(NodeId(id))).collect();
+        let cut_off: Vec<bool> = (1..=5).map(|id| reach.is_cut_off(NodeId(id), None)).collect();
         assert_eq!(cut_off, [true, true, false, false, false]);
+
+        let three = Membership::with_learners([1, 2, 3].map(NodeId), []).expect("no server is named twice");
+        let cut_off: Vec<bool> = (1..=5).map(|id| reach.is_cut_off(NodeId(id), Some(&three))).collect();
+        assert_eq!(cut_off, [false, false, true, true, true], "removed servers make no majority");
     }
 
     #[test]
@@ -110,7 +112,7 @@ mod tests {
 
     #[test]
     fn without_cuts_no_server_is_cut_off() {
-        assert!(!Reach::new(1, &[]).is_cut_off(NodeId(1)));
-        assert!(!Reach::new(2, &[]).is_cut_off(NodeId(2)));
+        assert!(!Reach::new(1, &[]).is_cut_off(NodeId(1), None));
+        assert!(!Reach::new(2, &[]).is_cut_off(NodeId(2), None));
     }
 }

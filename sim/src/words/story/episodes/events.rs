@@ -46,12 +46,14 @@ enum Process {
 /// The way in which a happening changes the voters that work together.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Effect {
-    /// A crash, a pause or a cut.
+    /// A crash, a pause, a cut, or a disk that takes no writes.
     Loss,
     /// The repair of a loss.
     Return,
     /// A leader steps down.
     StepDown,
+    /// A leader finds that a follower has lost entries.
+    Distrust,
     /// Any other fault or its repair, such as a slow link, whose effect no count shows.
     Uncounted,
 }
@@ -74,6 +76,7 @@ impl Happening {
             TraceEvent::Crashed { .. } | TraceEvent::DiskFull { .. } => return Some(Effect::Loss),
             TraceEvent::Started { .. } => return Some(Effect::Return),
             TraceEvent::Node { event: Event::SteppedDown { .. }, .. } => return Some(Effect::StepDown),
+            TraceEvent::Node { event: Event::PeerLostData { .. }, .. } => return Some(Effect::Distrust),
             TraceEvent::Commanded(command) => command,
             _ => return None,
         };
@@ -87,6 +90,7 @@ impl Happening {
             Command::Heal { .. } | Command::HealAll | Command::Unclog { .. } | Command::Resume { .. } => {
                 Some(Effect::Return)
             }
+            Command::SetDisk { settings, .. } if !settings.takes_writes() => Some(Effect::Loss),
             _ if is_fault(command) => Some(Effect::Uncounted),
             _ => None,
         }
@@ -175,8 +179,7 @@ impl Happening {
             | TraceEvent::Node { event: Event::SnapshotInstalled { .. }, .. } => words.add_rule(SNAPSHOT_RULE),
             _ => {}
         }
-        words.has_effects = matches!(self.effect(), Some(Effect::Loss | Effect::Return))
-            || matches!(what, TraceEvent::Node { event: Event::PeerLostData { .. }, .. });
+        words.has_effects = matches!(self.effect(), Some(Effect::Loss | Effect::Return | Effect::Distrust));
         words.question = question(what);
         words
     }

@@ -49,7 +49,7 @@ struct Stage<'a> {
 
 pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
     let stage = Stage { reader, reach };
-    let line = if reader.requests.is_stream { stage.during_stream() } else { stage.after_action() };
+    let line = if reader.requests.is_stream(reach) { stage.during_stream() } else { stage.after_action() };
     line.unwrap_or_else(|| stage.at_rest())
 }
 
@@ -57,33 +57,42 @@ pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
 pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Option<Meter> {
     // The count that has decided a vote or a write stays for a moment, so that the reader sees it reach the majority.
     let is_recent = reach.view.now.since(headline.at) < reader.servers.usual.election_timeout_max;
-    if headline.meter.is_some() && (headline.topic == Topic::Running || is_recent) {
+    let counts_members = headline.meter.as_ref().is_some_and(|meter| !reach.is_outdated(meter.by));
+    if counts_members && (headline.topic == Topic::Running || is_recent) {
         return headline.meter.clone();
     }
 
     // A fault or a step-down can take the sentence while a vote goes on.
     let stage = Stage { reader, reach };
     let is_open = |choice: Choice<'_>| stage.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
-    if let Some(Choice::Running(election)) = stage.best(RecordId(0), &is_open) {
-        return election.line(&reader.terms, reach)?.meter.map(Meter::with_candidate);
+    if let Some(Choice::Running(election)) = stage.best(RecordId(0), &is_open)
+        && let Some(meter) = election.line(&reader.terms, reach).and_then(|line| line.meter)
+    {
+        return Some(meter.with_candidate());
     }
 
     // In constant traffic, the label would otherwise change between each two writes.
-    match reach.newest_leader() {
-        Some(leader) if reader.requests.is_stream && headline.topic == Topic::Running => Some(no_copies(leader, reach)),
+    let is_stream = reader.requests.is_stream(reach) && headline.topic == Topic::Running;
+    match reach.newest_leader().filter(|leader| !reach.members.is_outdated(leader)) {
+        Some(leader) if is_stream && reader.requests.go_to(leader.id) => Some(no_copies(leader, reach)),
         _ => Standing::of(reach).map(|standing| standing.meter()),
     }
 }
 
 impl<'a> Stage<'a> {
     fn after_action(&self) -> Option<Line> {
-        let action = self.reader.last_fault.max(self.reader.requests.last_began);
-        let latest = self.reader.requests.pending.last().filter(|pending| !pending.is_forgotten);
-        let choice = match latest.filter(|pending| pending.began == action) {
-            // The client waits for the election, even if that began before its request.
-            Some(pending) if pending.is_searching(self.reach) => {
-                self.election_since(RecordId(0)).or_else(|| self.best(action, &|_| true))?
-            }
+        let Reader { requests, last_fault, .. } = self.reader;
+        let action = requests.last_began.max(*last_fault);
+
+        // A request that holds up further ones matters more than the later requests that others have had answered.
+        let holding_up = requests.holding_up(self.reach).filter(|_| requests.last_began == action);
+        let latest = holding_up.or(requests.pending.last().filter(|pending| pending.began == action));
+        let choice = match latest.filter(|pending| !pending.is_forgotten) {
+            // The client waits for the election, even if that began before its request, unless no election can be won.
+            Some(pending) if pending.is_searching(self.reach) => match Standing::of(self.reach) {
+                Some(standing) if !standing.is_enough() => Choice::Running(Running::Request(pending)),
+                _ => self.election_since(RecordId(0)).or_else(|| self.best(action, &|_| true))?,
+            },
             Some(pending) => return self.follow(pending),
             None => self.best(action, &|_| true)?,
         };
@@ -96,7 +105,7 @@ impl<'a> Stage<'a> {
 
     /// Returns the sentence about a request. An election of which its server knows nothing becomes its second sentence.
     fn follow(&self, pending: &Pending) -> Option<Line> {
-        let line = Running::Request(pending).line(&self.reader.terms, self.reach)?;
+        let line = self.line(Choice::Running(Running::Request(pending)))?;
         let server = self.reach.server(pending.request.server)?;
         let is_won_or_open = |choice: Choice<'_>| match choice {
             Choice::Ended(End::Won(victory), _) => victory.campaign.term > server.term,
@@ -156,9 +165,20 @@ impl<'a> Stage<'a> {
                 Thing::Cluster,
             ));
         };
+
+        // The requests may all go to an old leader, or to a follower.
+        let requests = &self.reader.requests;
+        let asked = requests.last_server.filter(|_| !requests.go_to(leader.id)).unwrap_or(leader.id);
+        let Some(leader) = self.reach.leader(asked) else {
+            let text = format!("Requests keep coming to {asked}, which doesn’t lead.");
+            return Some(steady(text, Asks::NotLeader, Thing::Server(asked)));
+        };
+
         let text = match self.reach.lacks_for_commit(leader) {
-            Some(quorum) => format!("Requests keep coming, but {} can’t reach a {quorum}.", leader.id),
-            None => format!("Requests keep coming, and {} handles them in order.", leader.id),
+            _ if leader.paused => format!("Requests keep coming, but {asked} is paused."),
+            Some(quorum) => format!("Requests keep coming, but {asked} can’t reach a {quorum}."),
+            None if !self.reach.stores(asked) => format!("Requests keep coming, but {asked} can’t write to its disk."),
+            None => format!("Requests keep coming, and {asked} handles them in order."),
         };
 
         // The meter and the reasons are those of the request that the leader answers next.
@@ -214,6 +234,10 @@ impl<'a> Stage<'a> {
                 true
             }
             Choice::Ended(End::NotWon(_) | End::PreVote(_), _) if !reader.terms.campaigns.is_empty() => return None,
+            // The candidate has counted its votes by an outdated list of members.
+            Choice::Ended(End::NotWon(_), line) if line.meter.as_ref().is_some_and(|it| reach.is_outdated(it.by)) => {
+                return None;
+            }
             Choice::Ended(End::NotWon(_) | End::PreVote(_) | End::CaughtUp(_), _) => false,
             Choice::Ended(End::Happened(_), line) if line.topic == Topic::Broken => return None,
             // A later election has ended, so a fault or a repair is old news even when that leader is gone again.
@@ -238,7 +262,7 @@ impl<'a> Stage<'a> {
         Some(contenders(first, &self.reader.terms, self.reach))
     }
 
-    /// Whether this is an election whose candidates reach too few voters.
+    /// Whether this is an election whose candidates can't win, whatever the voters decide.
     fn is_hopeless(&self, choice: Choice<'_>) -> bool {
         self.contenders(choice).is_some_and(|contenders| contenders.is_empty())
     }
@@ -269,7 +293,8 @@ impl<'a> Stage<'a> {
 
         // The large sentence tells the two changes that matter most.
         let line = match (effect, verdict) {
-            (Effect::Uncounted, Verdict::Open) => return line,
+            (Effect::Uncounted, Verdict::Open) if standing.is_enough() => return line,
+            (Effect::Distrust, _) if standing.is_enough() => return line,
             (Effect::Loss, Verdict::Nowhere) => line.with_clause(&format!("and no {goal} is left")),
             (Effect::Return, Verdict::Nowhere) => line.with_clause(&format!("but there is still no {goal}")),
             (Effect::Return, Verdict::Commits) if standing.depends_on(&happening.servers) => {
@@ -282,15 +307,23 @@ impl<'a> Stage<'a> {
 
     /// Adds whether writes can commit, if an episode that seems to lead nowhere leaves that open.
     fn with_standing(&self, line: Line, running: Running<'_>) -> Line {
-        let is_searching = matches!(running, Running::Request(pending) if pending.is_searching(self.reach));
-        if !is_searching && !self.is_hopeless(Choice::Running(running)) {
+        let is_hopeless = self.is_hopeless(Choice::Running(running));
+        if !is_hopeless && !matches!(running, Running::Request(_)) {
             return line;
         }
         let Some(standing) = Standing::of(self.reach) else { return line };
 
         // The search of a client usually ends with the next election, which needs no announcement.
         let verdict = standing.verdict();
-        if is_searching && verdict != Verdict::Nowhere { line } else { line.with_further(&standing.sentence(verdict)) }
+        let is_told = match running {
+            Running::Request(pending) if pending.is_searching(self.reach) && !standing.is_enough() => true,
+            Running::Request(pending) => {
+                let is_plain_write = !is_read(&pending.request.op) && line.detail().is_empty();
+                matches!(verdict, Verdict::Doubtful(_)) && is_plain_write && !pending.is_stuck(self.reach)
+            }
+            Running::Election(_) | Running::Change(_) => true,
+        };
+        if is_told { line.with_further(&standing.sentence(verdict)) } else { line }
     }
 
     /// Brings the second sentence about a new leader up to date.

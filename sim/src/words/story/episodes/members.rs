@@ -52,7 +52,8 @@ impl MemberChange {
 
         // A membership takes effect as soon as it is in the log.
         let is_counted = self.proposal.meter().is_some() && !self.has_changed_quorums;
-        let majority = is_counted.then(|| format!("A majority is already {}.", self.majority()));
+        let voters = if self.after.is_joint() { "" } else { " voters" };
+        let majority = is_counted.then(|| format!("The change needs {}{voters}.", self.majority()));
         let mut words = Words::new(Topic::Running, text).with_detail(majority);
         self.proposal.explain(NAME, &mut words);
         if let Some(meter) = self.proposal.meter() {

@@ -250,7 +250,7 @@ impl Story {
     #[doc(hidden)]
     #[must_use]
     pub fn next_headline(&self, timeline: &Timeline, limit: Instant) -> Option<Instant> {
-        let headline = |story: &Self, timeline: &Timeline| story.headline(&timeline.world().view_of_last(0)).text;
+        let headline = |story: &Self, timeline: &Timeline| story.headline(&timeline.world().view_of_last(1)).text;
         let (mut story, mut future) = (self.clone(), timeline.without_past());
         let current = headline(&story, &future);
 
@@ -260,7 +260,7 @@ impl Story {
             future.seek(at);
 
             let records = future.records_from(unread);
-            let has_clients = story.reader.requests.is_stream || !story.reader.requests.pending.is_empty();
+            let has_clients = story.reader.requests.has_more || !story.reader.requests.pending.is_empty();
             story.reader.read_all(records, &future);
             if (has_clients || !records.iter().all(is_routine)) && headline(&story, &future) != current {
                 return Some(at);
@@ -268,8 +268,8 @@ impl Story {
         }
     }
 
-    const fn reach<'a>(&'a self, view: &'a View) -> Reach<'a> {
-        Reach { view, servers: &self.reader.servers }
+    fn reach<'a>(&'a self, view: &'a View) -> Reach<'a> {
+        Reach::new(view, &self.reader.servers)
     }
 
     /// Returns the records after the bookmark. `None` if the past of `timeline` no longer contains it.

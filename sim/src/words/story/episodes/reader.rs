@@ -64,7 +64,7 @@ impl Reader {
         // These two need the servers as they were before the record.
         if let Some(happening) = Happening::of(record, &self.servers) {
             if let Some(leader) = happening.crashed_leader() {
-                self.terms.crash = Some(LeaderCrash { leader, at: record.at });
+                self.terms.crash = Some(LeaderCrash { leader, at: record.at, restart: None });
             }
             let is_action = happening.is_action();
             let first = self.ended.push(record.id, record, End::Happened(happening));

@@ -9,7 +9,7 @@ use raftarium_core::{Instant, Mistake, NodeId};
 use super::Topic;
 use super::meter::{Counts, Meter};
 use super::proposal::Proposal;
-use super::reach::Reach;
+use super::reach::{Reach, works};
 use super::servers::Servers;
 use super::words::{Words, name};
 use crate::model::key::KeyOutput;
@@ -71,6 +71,18 @@ impl Pending {
         needs_leader && !has_entry && !self.request.direct && reach.leader(self.request.server).is_none()
     }
 
+    /// Whether the client will get no answer, as long as nothing changes.
+    pub(super) fn is_stuck(&self, reach: Reach<'_>) -> bool {
+        let answers =
+            |leader: &ServerView| works(leader) && reach.stores(leader.id) && reach.lacks_for_commit(leader).is_none();
+        match reach.leader(self.request.server) {
+            _ if self.is_forgotten => true,
+            Some(leader) => !answers(leader),
+            None if reach.server(self.request.server).is_some_and(|server| server.paused) => true,
+            None => self.is_searching(reach) && !reach.newest_leader().is_some_and(answers),
+        }
+    }
+
     pub(super) fn running(&self, reach: Reach<'_>) -> Option<Words> {
         let server = reach.server(self.request.server)?;
         let name = name(&self.request.op);
@@ -121,6 +133,9 @@ impl Pending {
         if proposal.commit.is_some() {
             // The sentence stays while the answer of the leader travels, so that a write needs only two sentences.
             return match leader.filter(|leader| leader.knows_committed(proposal.entry.index)) {
+                Some(leader) if leader.applied < proposal.entry.index && !reach.stores(leader.id) => {
+                    running(without_disk(name, leader))
+                }
                 Some(leader) => running(copies_first(name, leader, reach)),
                 None => committed_in_secret(name, self.early_committer()),
             };
@@ -217,8 +232,14 @@ fn copying(name: &str, leader: &ServerView, reach: Reach<'_>) -> String {
         Some(quorum) if waits_for_copies(leader, reach) => {
             format!("{} can’t reach a {quorum}, so it can’t commit {name}.", leader.id)
         }
+        _ if !reach.stores(leader.id) => without_disk(name, leader),
         _ => copies_first(name, leader, reach),
     }
+}
+
+/// The followers can commit an entry without the leader's own copy, but the leader applies only what it has saved.
+fn without_disk(name: &str, leader: &ServerView) -> String {
+    format!("{} can’t write to its disk, so the client gets no answer to {name}.", leader.id)
 }
 
 fn copies_first(name: &str, leader: &ServerView, reach: Reach<'_>) -> String {
@@ -246,7 +267,7 @@ fn reading(key: &str, by: ReadBy, server: &ServerView, reach: Reach<'_>) -> Stri
     }
 
     let has_lease = by == ReadBy::Lease && server.lease.is_some_and(|end| server.clock.reads < end);
-    match reach.lacks_for_commit(server) {
+    match reach.lacks_for_read(server) {
         _ if has_lease => format!("{id} trusts its lease, and asks nobody before it reads {key}."),
         Some(quorum) => format!("{id} can’t reach a {quorum}, so it can’t answer the read of {key}."),
         None => format!("{id} makes sure that it still leads before it reads {key}."),

@@ -8,11 +8,12 @@ use alloc::vec::Vec;
 use core::time::Duration;
 
 use raftarium_core::sorted::Sorted;
-use raftarium_core::{Event, Instant, LogIndex};
+use raftarium_core::{Event, Instant, LogIndex, NodeId};
 
 use super::LINES_KEPT;
 use super::ended::End;
 use super::proposal::Proposal;
+use super::reach::Reach;
 use super::request::Pending;
 use super::servers::Servers;
 use crate::model::address::ClientId;
@@ -40,8 +41,11 @@ pub(super) struct Requests {
     last_at: Instant,
     /// The number of requests that have followed each other closely.
     burst: u32,
-    /// Whether requests keep coming at the current moment.
-    pub(super) is_stream: bool,
+    /// Whether further requests follow at the current moment, and whether they do so even without answers.
+    pub(super) has_more: bool,
+    is_unstoppable: bool,
+    /// The server that has the latest request, unless its client only passes by in search of the leader.
+    pub(super) last_server: Option<NodeId>,
     /// The number of the world's requests that the trace has passed.
     passed: usize,
     /// Whether some host handles several inputs at once. Then the cause of an entry is only the last of them.
@@ -67,7 +71,9 @@ impl Default for Requests {
             last_began: RecordId(0),
             last_at: Instant::ZERO,
             burst: 0,
-            is_stream: false,
+            has_more: false,
+            is_unstoppable: false,
+            last_server: None,
             passed: 0,
             batches: false,
             in_session: Vec::new(),
@@ -118,7 +124,27 @@ impl Requests {
         }
 
         let is_burst = self.burst >= STREAM_MIN && world.last_event_at().since(self.last_at) <= STREAM_GAP;
-        self.is_stream = is_burst || world.clients.have_more_requests();
+        self.has_more = is_burst || world.clients.have_more_requests();
+        self.is_unstoppable = is_burst || world.clients.send_by_clock();
+
+        let last = self.passed.checked_sub(1).and_then(|place| world.requests().get(place));
+        self.last_server = last.filter(|it| it.direct || servers.leads(it.server).is_some()).map(|it| it.server);
+    }
+
+    /// Whether requests keep coming at the current moment.
+    pub(super) fn is_stream(&self, reach: Reach<'_>) -> bool {
+        self.has_more && self.holding_up(reach).is_none()
+    }
+
+    /// Returns the request behind which all further requests wait, because no client gets an answer.
+    pub(super) fn holding_up(&self, reach: Reach<'_>) -> Option<&Pending> {
+        let is_held_up = self.has_more && !self.is_unstoppable && self.pending.iter().all(|it| it.is_stuck(reach));
+        self.pending.last().filter(|_| is_held_up)
+    }
+
+    /// Whether this leader gets requests, and not only some other server.
+    pub(super) fn go_to(&self, server: NodeId) -> bool {
+        self.last_server.is_none_or(|last| last == server) || self.pending.iter().any(|it| it.request.server == server)
     }
 
     /// Whether a waiting request has an entry at `index` or after it.

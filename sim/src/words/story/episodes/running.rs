@@ -3,14 +3,15 @@
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::mem::discriminant;
 use core::time::Duration;
 
-use raftarium_core::{ElectionReason, NodeId, Role};
+use raftarium_core::{ElectionReason, Role};
 
 use super::campaign::{Campaign, candidates, is_split_vote, meter_of_contest};
 use super::election::EXPLAINED_MAX;
 use super::members::MemberChange;
-use super::reach::Reach;
+use super::reach::{Reach, works};
 use super::reader::Reader;
 use super::request::Pending;
 use super::terms::Terms;
@@ -77,11 +78,36 @@ fn contest<'a>(campaign: &'a Campaign, terms: &'a Terms) -> Vec<&'a Campaign> {
     terms.campaigns.iter().filter(|other| other.runs_for(campaign.term) && !other.is_beaten).collect()
 }
 
-/// Returns the candidates of an election that reach enough voters to win it.
+/// Returns the candidates of an election that no [`Obstacle`] keeps from winning it.
 pub(super) fn contenders<'a>(first: &'a Campaign, terms: &'a Terms, reach: Reach<'_>) -> Vec<&'a Campaign> {
     let mut contest = contest(first, terms);
-    contest.retain(|it| reach.server(it.candidate).is_some_and(|server| reach.lacks_for_election(server).is_none()));
+    contest.retain(|it| reach.server(it.candidate).is_some_and(|server| Obstacle::of(server, reach).is_none()));
     contest
+}
+
+/// The reason why a server loses every election.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Obstacle {
+    /// The server reaches too few voters for this, such as `majority`.
+    Reach(String),
+    /// It can't save its own vote, and asks nobody before that.
+    Disk,
+    Outdated,
+    Removed,
+}
+
+impl Obstacle {
+    fn of<'a>(server: &'a ServerView, reach: Reach<'a>) -> Option<Self> {
+        let (lacks, is_outdated) = (reach.lacks_for_election(server), reach.members.is_outdated(server));
+        if !reach.members.of(server).has(server.id) && (is_outdated || lacks.is_some()) {
+            Some(Self::Removed)
+        } else if !reach.stores(server.id) && server.writes > 0 {
+            Some(Self::Disk)
+        } else {
+            // With a broken rule, a server may win although it lacks committed entries.
+            lacks.map(Self::Reach).or((is_outdated && reach.servers.follow_rules()).then_some(Self::Outdated))
+        }
+    }
 }
 
 fn election(first: &Campaign, terms: &Terms, reach: Reach<'_>) -> Option<Words> {
@@ -89,7 +115,7 @@ fn election(first: &Campaign, terms: &Terms, reach: Reach<'_>) -> Option<Words> 
     let best = contenders.iter().copied().rev().max_by_key(|it| it.counted()).unwrap_or(first);
 
     let mut words = if contenders.is_empty() {
-        Words::new(Topic::Running, hopeless(reach.lacks_for_election(reach.server(first.candidate)?)?, reach))
+        Words::new(Topic::Running, hopeless(reach)?)
     } else if terms.losses >= LOSSES_TOLD {
         Words::new(Topic::Running, "One election after another ends without a winner.".into())
     } else {
@@ -97,6 +123,7 @@ fn election(first: &Campaign, terms: &Terms, reach: Reach<'_>) -> Option<Words> 
     };
     let is_named = contenders.len() == 1 && terms.losses < LOSSES_TOLD;
     words.meter = if is_named { best.meter() } else { meter_of_contest(best, &contenders) };
+    words.meter.take_if(|meter| reach.is_outdated(meter.by));
     for campaign in contest(first, terms).iter().take(EXPLAINED_MAX) {
         words.add_reason(campaign.cause());
         campaign.explain_refusals(&mut words);
@@ -106,21 +133,34 @@ fn election(first: &Campaign, terms: &Terms, reach: Reach<'_>) -> Option<Words> 
     Some(words)
 }
 
-/// Words the elections of servers that reach too few voters. It names all such servers, so that the sentence stays the
+/// Words the elections of servers that can't win. It names all servers with the same obstacle, so that the sentence stays the
 /// same while they take turns.
-fn hopeless(quorum: &str, reach: Reach<'_>) -> String {
+fn hopeless(reach: Reach<'_>) -> Option<String> {
     let has_leader = |server: &ServerView| {
         reach.view.servers.iter().any(|other| other.role == Some(Role::Leader) && reach.reaches(server.id, other.id))
     };
-    let is_stranded = |server: &&ServerView| {
+    let campaigns = |server: &&ServerView| {
         let is_candidate = matches!(server.role, Some(Role::Candidate | Role::PreCandidate));
-        let is_idle_voter = server.role.is_some() && server.membership.is_voter(server.id) && !has_leader(server);
-        (is_candidate || is_idle_voter) && reach.lacks_for_election(server).is_some()
+        let is_voter = server.membership.is_voter(server.id) && reach.members.of(server).is_voter(server.id);
+        is_candidate || is_voter && works(server) && !has_leader(server)
     };
+    let servers = reach.view.servers.iter().filter(campaigns);
+    let stranded = Vec::from_iter(servers.filter_map(|server| Some((Obstacle::of(server, reach)?, server.id))));
 
-    let stranded: Vec<NodeId> = reach.view.servers.iter().filter(is_stranded).map(|server| server.id).collect();
-    let they_lose = if stranded.len() == 1 { "it loses" } else { "they lose" };
-    format!("{} can’t reach a {quorum}, so {they_lose} every election.", names(&stranded))
+    let (obstacle, _) = stranded.iter().min()?;
+    let alike = stranded.iter().filter(|(other, _)| discriminant(other) == discriminant(obstacle));
+    let losers = Vec::from_iter(alike.map(|(_, id)| *id));
+    let (cause, they_lose) = match (obstacle, losers.len()) {
+        (Obstacle::Reach(quorum), 1) => (format!("can’t reach a {quorum}"), "it loses"),
+        (Obstacle::Reach(quorum), _) => (format!("can’t reach a {quorum}"), "they lose"),
+        (Obstacle::Disk, 1) => ("can’t write to its disk".into(), "it loses"),
+        (Obstacle::Disk, _) => ("can’t write to their disks".into(), "they lose"),
+        (Obstacle::Outdated, 1) => ("has missed a change of the members".into(), "it loses"),
+        (Obstacle::Outdated, _) => ("have missed a change of the members".into(), "they lose"),
+        (Obstacle::Removed, 1) => ("is no longer a member".into(), "it loses"),
+        (Obstacle::Removed, _) => ("are no longer members".into(), "they lose"),
+    };
+    Some(format!("{} {cause}, so {they_lose} every election.", names(&losers)))
 }
 
 /// Words an election whose candidates reach enough voters. `best` has the most votes.
@@ -171,7 +211,8 @@ fn contested(contenders: &[&Campaign], best: &Campaign, terms: &Terms, reach: Re
 fn untold_crash(campaign: &Campaign, terms: &Terms) -> String {
     match terms.crash {
         Some(crash) if crash.at <= campaign.at && campaign.at.since(crash.at) < AT_ONCE => {
-            format!("The leader {} crashes, and ", crash.leader)
+            let restarts = if crash.restart.is_some_and(|at| at <= campaign.at) { " and restarts" } else { "" };
+            format!("The leader {} crashes{restarts}, and ", crash.leader)
         }
         _ => String::new(),
     }
@@ -186,7 +227,7 @@ pub(super) fn is_lost(contenders: &[&Campaign], reach: Reach<'_>) -> bool {
 fn can_win(candidate: &ServerView, reach: Reach<'_>) -> bool {
     let may_count = |voter| match candidate.votes.iter().find(|vote| vote.from == voter) {
         Some(reply) => reply.granted,
-        None => reach.reaches(candidate.id, voter),
+        None => reach.may_vote(candidate.id, voter),
     };
     let quorum = reach.servers.mistakes(candidate.id).votes_to_win();
     Share::of(&candidate.membership, may_count).needing(quorum).is_enough()

@@ -11,6 +11,7 @@ use crate::model::order::Order;
 use crate::model::trace::TraceEvent;
 use crate::timeline::Timeline;
 use crate::world::World;
+use crate::world::view::LinkView;
 
 /// With a higher loss of messages, elections and commits can take very long.
 const LOSS_PPM_MAX: u32 = 200_000;
@@ -20,7 +21,7 @@ pub(super) struct Servers {
     all: Vec<Server>,
     /// The settings, the links and the disks of the setup.
     pub(super) usual: Settings,
-    usual_link: LinkSettings,
+    pub(super) usual_link: LinkSettings,
     usual_disk: DiskSettings,
     /// Whether the run is the recording of real servers.
     pub(super) is_recorded: bool,
@@ -39,6 +40,10 @@ struct Server {
     mistakes: Option<Mistakes>,
     /// Whether a command has done something to the server that no view shows, such as wiping its disk.
     has_hidden_fault: bool,
+    /// The followers whose copies this leader no longer counts, because they have lost entries.
+    distrusted: Vec<NodeId>,
+    /// Whether the server was told of its removal. It then starts no elections until it restarts.
+    knows_removal: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -104,7 +109,7 @@ impl Servers {
             Command::MakeMistakes { server, mistakes } => self.get_mut(server).mistakes = Some(mistakes),
             Command::Configure { server, ref settings } => {
                 self.get_mut(server).mistakes = Some(settings.mistakes);
-                self.get_mut(server).has_hidden_fault |= !self.suits(settings);
+                self.get_mut(server).has_hidden_fault |= !self.suits(settings, self.usual_link);
             }
             Command::Wipe { server } => {
                 self.get_mut(server).last = LogIndex::ZERO;
@@ -119,9 +124,9 @@ impl Servers {
         }
     }
 
-    /// Whether the timeouts leave time for a heartbeat and for an election, with the usual links and disks (§5.6).
-    fn suits(&self, settings: &Settings) -> bool {
-        let (link, disk) = (self.usual_link, self.usual_disk);
+    /// Whether the timeouts leave time for a heartbeat and for an election, with such links and the usual disks (§5.6).
+    fn suits(&self, settings: &Settings, link: LinkSettings) -> bool {
+        let disk = self.usual_disk;
         let round_trip = (link.latency_max + disk.write_max + disk.sync_max) * 2;
 
         link.loss_ppm <= LOSS_PPM_MAX
@@ -130,9 +135,29 @@ impl Servers {
             && settings.election_timeout_min + round_trip < settings.election_timeout_max
     }
 
-    /// Whether a server does its part, as far as that depends on its settings and on earlier commands.
+    /// Whether the timeouts of the setup suit its links and disks.
+    pub(super) fn have_sound_setup(&self) -> bool {
+        self.suits(&self.usual, self.usual_link)
+    }
+
+    /// Whether a server does its part, as far as that depends on earlier commands.
     pub(super) fn is_sound(&self, server: NodeId) -> bool {
-        self.suits(&self.usual) && !self.get(server).is_some_and(|server| server.has_hidden_fault)
+        !self.get(server).is_some_and(|server| server.has_hidden_fault)
+    }
+
+    /// Whether a link is good enough for heartbeats and elections, although it differs from the setup.
+    pub(super) fn is_sound_link(&self, link: &LinkView) -> bool {
+        let limits = |it: LinkSettings| (it.bytes_per_second, it.queue_bytes_max);
+        let passes_all = !link.clogged && link.filtered.is_empty() && link.delayed.is_empty();
+        passes_all && limits(link.settings) == limits(self.usual_link) && self.suits(&self.usual, link.settings)
+    }
+
+    pub(super) fn distrusts(&self, leader: NodeId, follower: NodeId) -> bool {
+        self.get(leader).is_some_and(|leader| leader.leads.is_some() && leader.distrusted.contains(&follower))
+    }
+
+    pub(super) fn knows_removal(&self, server: NodeId) -> bool {
+        self.get(server).is_some_and(|server| server.knows_removal)
     }
 
     pub(super) fn is_usual_disk(&self, disk: DiskSettings) -> bool {
@@ -207,7 +232,13 @@ impl Servers {
 impl Server {
     fn read(&mut self, event: &Event) {
         match event {
-            Event::BecameLeader { term } => (self.leads, self.successor) = (Some(*term), None),
+            Event::BecameLeader { term } => {
+                (self.leads, self.successor) = (Some(*term), None);
+                self.distrusted.clear();
+            }
+            Event::PeerLostData { peer, .. } => self.distrusted.push(*peer),
+            Event::Removed { .. } => self.knows_removal = true,
+            Event::LeaderFound { .. } => self.knows_removal = false,
             Event::TransferStarted { to } => self.successor = Some(*to),
             Event::TransferEnded { .. } => self.successor = None,
             Event::SteppedDown { .. } => self.leads = None,
@@ -215,6 +246,7 @@ impl Server {
             Event::Truncated { first, .. } => self.last = LogIndex(first.0.saturating_sub(1)),
             Event::SnapshotInstalled { last, keep_suffix: false } => self.last = last.index,
             Event::MembershipChanged { membership } => {
+                self.distrusted.retain(|follower| membership.has(*follower));
                 self.memberships.push(Members { since: self.last, membership: Membership::clone(membership) });
             }
             _ => {}
@@ -223,7 +255,7 @@ impl Server {
 
     fn start(&mut self, last: LogIndex) {
         self.memberships.retain(|members| members.since <= last);
-        self.last = last;
+        (self.last, self.knows_removal) = (last, false);
     }
 }
 

@@ -2,25 +2,27 @@
 //!
 //! The *standing* of a cluster is a count: the voters that its leader reaches, or else the largest group that could elect a
 //! leader. Usually the count decides whether a write commits. But a server that can send without receiving may depose every
-//! leader, and a slow link may be as bad as a cut one. In such cases, the sentence claims only the count.
+//! leader, and a slow link may be as bad as a cut one. In such cases, the sentence states the count, and names the doubt.
 
 use alloc::format;
 use alloc::string::String;
-use alloc::vec::Vec;
 
-use raftarium_core::{NodeId, Role, Term};
+use raftarium_core::{Membership, NodeId, Role, Term};
 
 use super::meter::{Counts, Meter};
 use super::reach::{Reach, works};
+use crate::model::order::Order;
+use crate::model::packet::PacketClass;
 use crate::model::reason::{Share, quorum_name};
 use crate::world::view::ServerView;
 
 /// The count that decides whether the cluster can commit.
 pub(super) struct Standing<'a> {
     reach: Reach<'a>,
-    /// The newest leader that isn't paused, or else the server that reaches the most voters.
+    /// The newest leader that is neither paused nor outdated, or else the server that reaches the most voters.
     counter: &'a ServerView,
     leads: bool,
+    members: &'a Membership,
     /// The voters that the counter reaches, beside the number that it needs for a commit or for an election.
     reached: Share,
 }
@@ -34,8 +36,37 @@ pub(super) enum Verdict {
     NotHere,
     /// No server can commit it.
     Nowhere,
+    /// This leader has enough voters, but it can't apply the write without its own disk.
+    Unanswered,
+    /// There are enough voters, but a fault may stop writes all the same.
+    Doubtful(Doubt),
     /// The count doesn't decide.
     Open,
+}
+
+/// A fault that can stop writes, although there are enough voters.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Doubt {
+    Setup,
+    Links,
+    Disks,
+    Servers,
+    Members,
+    /// This server hears no leader, but its requests for votes arrive.
+    Disturber(NodeId),
+}
+
+impl Doubt {
+    fn subject(self) -> String {
+        match self {
+            Self::Setup => "the settings".into(),
+            Self::Links => "faulty links".into(),
+            Self::Disks => "faulty disks".into(),
+            Self::Servers => "faulty servers".into(),
+            Self::Members => "an unfinished change of the members".into(),
+            Self::Disturber(server) => format!("{server}’s elections"),
+        }
+    }
 }
 
 impl<'a> Standing<'a> {
@@ -46,29 +77,37 @@ impl<'a> Standing<'a> {
         }
 
         let working = || reach.view.servers.iter().filter(|server| works(server));
-        if let Some(leader) = working().filter(|it| it.role == Some(Role::Leader)).max_by_key(|it| it.term) {
-            return Some(Self { reach, counter: leader, leads: true, reached: reach.for_commit(leader) });
+        let leaders = working().filter(|it| it.role == Some(Role::Leader) && !reach.members.is_outdated(it));
+        if let Some(counter) = leaders.max_by_key(|it| it.term) {
+            let (members, reached) = (&counter.membership, reach.for_commit(counter));
+            return Some(Self { reach, counter, leads: true, members, reached });
         }
 
-        // If no voter works, the count of any server is zero.
-        let groups = working().filter(|it| it.membership.is_voter(it.id)).map(|it| (it, reach.for_election(it)));
-        let (counter, reached) = match groups.max_by_key(|(_, group)| (group.is_enough(), group.servers.len())) {
-            Some(largest) => largest,
-            None => reach.view.servers.first().map(|first| (first, Share::of(&first.membership, |_| false)))?,
-        };
-        Some(Self { reach, counter, leads: false, reached })
+        let voters = working().filter(|it| reach.members.of(it).is_voter(it.id) && reach.stores(it.id));
+        let groups = voters.map(|it| (it, reach.for_election(it)));
+        if let Some((counter, reached)) = groups.max_by_key(|(_, group)| (group.is_enough(), group.servers.len())) {
+            return Some(Self { reach, counter, leads: false, members: reach.members.of(counter), reached });
+        }
+
+        // No voter can take part in an election, so the count of any server is zero.
+        let (counter, members) = (working().next().or(reach.view.servers.first())?, reach.members.in_effect()?);
+        let reached = Share::of(members, |_| false).needing(reach.servers.mistakes(counter.id).votes_to_win());
+        Some(Self { reach, counter, leads: false, members, reached })
     }
 
     pub(super) fn meter(&self) -> Meter {
-        let ServerView { id, term, membership, .. } = self.counter;
-        let rules = self.reach.servers.mistakes(*id);
+        let ServerView { id, term, .. } = *self.counter;
+        let (rules, mut counted) = (self.reach.servers.mistakes(id), self.reached.servers.clone());
 
         if !self.leads {
-            return Meter::new(Counts::Group, *id, Term(0), membership, &self.reached.servers, rules.votes_to_win());
+            return Meter::new(Counts::Group, id, Term(0), self.members, &counted, rules.votes_to_win());
         }
-        let followers = self.reached.servers.iter().copied().filter(|other| other != id);
-        let counted = Vec::from_iter([*id].into_iter().chain(followers));
-        Meter::new(Counts::Reach, *id, *term, membership, &counted, rules.copies_to_commit())
+        counted.order_by_key(|other| *other != id);
+        Meter::new(Counts::Reach, id, term, self.members, &counted, rules.copies_to_commit())
+    }
+
+    pub(super) fn is_enough(&self) -> bool {
+        self.reached.is_enough()
     }
 
     /// Returns `majority`, or `quorum` under a changed rule.
@@ -78,24 +117,27 @@ impl<'a> Standing<'a> {
 
     /// Whether the count would be too small without these servers.
     pub(super) fn depends_on(&self, servers: &[NodeId]) -> bool {
-        !self.has_both_quorums(&|id| self.reached.servers.contains(&id) && !servers.contains(&id))
+        !self.has_both_quorums(&|id| self.is_counted(id) && !servers.contains(&id))
     }
 
     /// The run waits for the reader, so the sentences that an election follows are short, and leave the count to the meter.
     pub(super) fn sentence(&self, verdict: Verdict) -> String {
         let (id, count, goal) = (self.counter.id, &self.reached, self.goal());
         let subject = if self.leads { format!("{id} reaches") } else { "The largest group has".into() };
+        let restriction = self.reach.restriction(self.counter);
 
         match verdict {
             Verdict::Commits if self.leads => format!("{subject} a {goal}, so writes can commit."),
             Verdict::Commits => format!("Writes stop until the {goal}’s next election."),
-            Verdict::NotHere => format!("{subject} no {goal}, and can’t commit."),
+            Verdict::NotHere => format!("{subject} no {goal}{restriction}, and can’t commit."),
             Verdict::Nowhere if !self.reach.view.servers.iter().any(works) => {
                 "All servers are down, so no write can commit.".into()
             }
-            Verdict::Nowhere => format!("{subject} only {count} voters, so no write can commit."),
+            Verdict::Nowhere => format!("{subject} only {count} voters{restriction}, so no write can commit."),
+            Verdict::Unanswered => format!("{id} can’t write to its disk, so it answers no write."),
+            Verdict::Doubtful(doubt) => format!("{subject} {count} voters, but {} may stop writes.", doubt.subject()),
             Verdict::Open if count.is_enough() => format!("{subject} {count} voters, which is a {goal}."),
-            Verdict::Open => format!("{subject} only {count} voters, which is no {goal}."),
+            Verdict::Open => format!("{subject} only {count} voters{restriction}, which is no {goal}."),
         }
     }
 
@@ -103,12 +145,11 @@ impl<'a> Standing<'a> {
         if !self.reach.servers.follow_rules() {
             return Verdict::Open;
         }
-        if self.reached.is_enough() {
-            return if self.is_undisturbed() { Verdict::Commits } else { Verdict::Open };
+        if self.is_enough() {
+            return self.verdict_with_enough_voters();
         }
 
-        // Replies that are still on their way can end a joint membership, and the new voters then decide alone.
-        if self.counter.membership.is_joint() {
+        if self.may_leave_joint_membership() {
             Verdict::Open
         } else if self.has_no_way_to_commit() {
             Verdict::Nowhere
@@ -119,49 +160,119 @@ impl<'a> Standing<'a> {
         }
     }
 
-    /// Whether nothing keeps the counted voters from committing.
-    fn is_undisturbed(&self) -> bool {
-        let Self { reach, counter, reached, .. } = self;
-        let group = Vec::from_iter(reached.servers.iter().filter_map(|id| reach.server(*id)));
-        let is_counted = |id| reached.servers.contains(&id);
-
-        // The voters must agree on the members, and enough of them must be able to store an entry.
-        let stores = |id| is_counted(id) && reach.server(id).is_some_and(|it| reach.servers.is_usual_disk(it.disk));
-        let is_sound = |server: &&ServerView| {
-            server.membership == counter.membership && server.clock.drift_ppm == 0 && reach.servers.is_sound(server.id)
-        };
-        let has_odd_link = reach.view.links.iter().any(|link| is_counted(link.from) && is_counted(link.to));
-        if has_odd_link || !group.iter().all(is_sound) || !stores(counter.id) || !self.has_both_quorums(&stores) {
-            return false;
+    fn verdict_with_enough_voters(&self) -> Verdict {
+        if !self.reach.stores(self.counter.id) {
+            return Verdict::Unanswered;
+        }
+        if !self.has_both_quorums(&|id| self.is_counted(id)) {
+            return Verdict::Open;
+        }
+        if let Some(doubt) = self.doubt() {
+            return Verdict::Doubtful(doubt);
         }
 
-        // A voter outside the group hears no heartbeats. If its own messages arrive, its higher terms depose every leader.
-        let disturbs = |other: &ServerView| {
-            let campaigns = works(other) && other.membership.is_voter(other.id) && !is_counted(other.id);
-            campaigns && group.iter().any(|server| !reach.is_blocked(other.id, server.id))
-        };
-        if reach.view.servers.iter().any(disturbs) {
-            return false;
-        }
+        // The majority doesn't need its faulty servers, but nothing is certain after a wiped disk or a forged message.
+        if self.group().all(|it| self.reach.servers.is_sound(it.id)) { Verdict::Commits } else { Verdict::Open }
+    }
+
+    fn is_counted(&self, id: NodeId) -> bool {
+        self.reached.servers.contains(&id)
+    }
+
+    fn group(&self) -> impl Iterator<Item = &'a ServerView> {
+        self.reached.servers.iter().filter_map(|id| self.reach.server(*id))
+    }
+
+    /// Whether there is a leader, and none of its voters is about to depose it.
+    fn has_lasting_leader(&self) -> bool {
+        self.leads && self.group().all(|server| server.term <= self.counter.term)
+    }
+
+    /// Returns a fault that may keep the counted voters from committing.
+    fn doubt(&self) -> Option<Doubt> {
+        let Self { reach, counter, .. } = *self;
+        let is_lasting = self.has_lasting_leader();
 
         // A leader that stays needs only its own links. In an election, any voter may be the only one that can win.
-        let stays = self.leads && group.iter().all(|server| server.term <= counter.term);
-        stays || !reach.view.cuts.iter().any(|cut| is_counted(cut.from) && is_counted(cut.to))
+        let is_needed = |from, to| match is_lasting {
+            true => from == counter.id && self.is_counted(to) || to == counter.id && self.is_counted(from),
+            false => self.is_counted(from) && self.is_counted(to),
+        };
+        let mut faulty_links = reach.view.links.iter().filter(|link| !reach.servers.is_sound_link(link));
+        let mut cuts = reach.view.cuts.iter();
+        let has_usual_disk = |id| reach.server(id).is_some_and(|it| reach.servers.is_usual_disk(it.disk));
+
+        if !reach.servers.have_sound_setup() {
+            Some(Doubt::Setup)
+        } else if faulty_links.any(|it| is_needed(it.from, it.to)) || cuts.any(|it| is_needed(it.from, it.to)) {
+            Some(Doubt::Links)
+        } else if !has_usual_disk(counter.id) || !self.has_both_quorums(&|id| self.is_counted(id) && has_usual_disk(id))
+        {
+            Some(Doubt::Disks)
+        } else if self.group().any(|it| it.clock.drift_ppm != 0)
+            || !self.has_both_quorums(&|id| self.is_counted(id) && reach.servers.is_sound(id))
+        {
+            Some(Doubt::Servers)
+        } else if !is_lasting && self.group().any(|it| reach.members.of(it) != self.members) {
+            Some(Doubt::Members)
+        } else {
+            reach.view.servers.iter().find(|other| self.is_disturbed_by(other)).map(|other| Doubt::Disturber(other.id))
+        }
+    }
+
+    /// Whether a server outside the group hears no heartbeats, while its own messages arrive. Its higher terms then depose every
+    /// leader.
+    fn is_disturbed_by(&self, other: &ServerView) -> bool {
+        let Self { reach, counter, .. } = *self;
+        let is_outside = other.id != counter.id && !self.is_counted(other.id);
+        let campaigns = works(other) && other.membership.is_voter(other.id) && reach.stores(other.id);
+        if !is_outside || !campaigns || reach.servers.knows_removal(other.id) {
+            return false;
+        }
+
+        // A member that hears from a removed server tells it about the removal, which ends its elections.
+        let mut listeners = self.group().filter(|it| !reach.links.is_blocked(other.id, it.id));
+        if !self.members.has(other.id) && (self.leads || reach.members.is_outdated(other)) {
+            return listeners.any(|it| !reach.links.carries(it.id, other.id, PacketClass::Removed));
+        }
+
+        let hears_leader = reach.links.carries(counter.id, other.id, PacketClass::Heartbeat)
+            && reach.links.carries(counter.id, other.id, PacketClass::Append);
+        let follows = self.has_lasting_leader() && other.term <= counter.term && hears_leader;
+        !follows && listeners.next().is_some()
+    }
+
+    /// Whether earlier replies can still commit the leader's joint membership, after which the new voters decide alone.
+    fn may_leave_joint_membership(&self) -> bool {
+        let Self { reach, counter, reached, .. } = self;
+        if !self.leads || !self.members.is_joint() || reached.voters.counted < reached.voters.needed {
+            return false;
+        }
+
+        let may_have_confirmed = |id| {
+            let has_confirmed = counter.followers.iter().any(|it| it.id == id && it.matched > counter.commit);
+            let mut packets = reach.view.packets.iter().filter(|it| it.lost.is_none() && it.held.is_none());
+            let is_gone = !reach.reaches(counter.id, id);
+            has_confirmed
+                || is_gone && packets.any(|it| (it.from.server(), it.to.server()) == (Some(id), Some(counter.id)))
+        };
+        let copies = Share::of(self.members, |id| self.is_counted(id) || may_have_confirmed(id));
+        copies.needing(reach.servers.mistakes(counter.id).copies_to_commit()).is_enough()
     }
 
     /// Whether these voters are enough both to elect a leader and to commit. Only changed rules make a difference between the two.
     fn has_both_quorums(&self, counts: &dyn Fn(NodeId) -> bool) -> bool {
-        let (share, rules) =
-            (Share::of(&self.counter.membership, counts), self.reach.servers.mistakes(self.counter.id));
+        let (share, rules) = (Share::of(self.members, counts), self.reach.servers.mistakes(self.counter.id));
         share.clone().needing(rules.votes_to_win()).is_enough() && share.needing(rules.copies_to_commit()).is_enough()
     }
 
     /// Whether no server can commit, either now or after an election.
     fn has_no_way_to_commit(&self) -> bool {
-        let Self { reach, counter, .. } = self;
-        reach.view.servers.iter().filter(|server| works(server)).all(|server| {
+        let Self { reach, members, .. } = *self;
+        let has_left = |server: &ServerView| reach.members.is_outdated(server) && !members.has(server.id);
+        reach.view.servers.iter().filter(|server| works(server) && !has_left(server)).all(|server| {
             // A member with another list of members may still learn a list with which it has a majority.
-            if counter.membership.has(server.id) && server.membership != counter.membership {
+            if members.has(server.id) && reach.members.of(server) != members {
                 return false;
             }
 

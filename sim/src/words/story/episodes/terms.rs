@@ -32,6 +32,8 @@ pub(super) struct Terms {
 pub(super) struct LeaderCrash {
     pub(super) leader: NodeId,
     pub(super) at: Instant,
+    /// The time at which that server has started again.
+    pub(super) restart: Option<Instant>,
 }
 
 impl Terms {
@@ -55,6 +57,11 @@ impl Terms {
                 self.lose(server, Ending::StepsDown, record, ended);
             }
             TraceEvent::Crashed { server, .. } => self.lose(server, Ending::Crashes, record, ended),
+            TraceEvent::Started { server, .. } => {
+                if let Some(crash) = self.crash.as_mut().filter(|crash| crash.leader == server) {
+                    crash.restart.get_or_insert(record.at);
+                }
+            }
             TraceEvent::Node { .. } => {
                 if let Some(campaign) = Campaign::start(record, servers) {
                     self.start(campaign, record, ended);

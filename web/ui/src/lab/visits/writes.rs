@@ -22,7 +22,7 @@ const ATTEMPTS_TO_FAIL: usize = 20;
 const TRAFFIC_GAP: Duration = Duration::from_secs(1);
 
 /// Words that tell a visitor that writes have stopped, or may stop. A quorum under a changed rule promises nothing.
-const WARNINGS: [&str; 7] = [
+const WARNINGS: [&str; 12] = [
     "no write",
     "can’t commit",
     "can’t reach",
@@ -30,6 +30,11 @@ const WARNINGS: [&str; 7] = [
     "which is no ",
     "which is a quorum",
     "is paused, so",
+    " is left",
+    "gets no answer",
+    "waits for a leader",
+    "can’t write to",
+    "can’t know",
 ];
 
 /// What a sentence says about a new write.

@@ -109,7 +109,8 @@ fn shown_clients(scene: &Scene, ring: &Ring) -> Vec<Client> {
 
 /// Returns the servers of `view`, with the words that the scene asks for.
 fn shown_discs(scene: &Scene, view: &View, ring: &Ring, cuts: &Cuts) -> Vec<Disc> {
-    let besides = Besides { usual: &scene.setup.disk, mistaken: &scene.mistaken, cut_off: &cuts.cut_off };
+    let cut_off = &super::cut_off(&cuts.reach, view);
+    let besides = Besides { usual: &scene.setup.disk, mistaken: &scene.mistaken, cut_off };
     let mut shown = discs(view, &besides);
 
     for (disc, server) in shown.iter_mut().zip(&view.servers) {

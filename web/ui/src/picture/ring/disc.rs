@@ -172,9 +172,8 @@ pub(crate) struct Besides<'a> {
 
 /// Returns all servers, S1 first.
 pub(crate) fn discs(view: &View, besides: &Besides<'_>) -> Vec<Disc> {
-    // The leader knows the current membership. Without a leader, each server shows its own.
-    let leader = names::leader(view);
-    let standing = |server: &ServerView| Standing::of(&leader.unwrap_or(server).membership, server.id);
+    let members = view.members().in_effect();
+    let standing = |server: &ServerView| Standing::of(members.unwrap_or(&server.membership), server.id);
     view.servers.iter().map(|server| disc(view, server, standing(server), besides)).collect()
 }
 
@@ -225,7 +224,7 @@ mod tests {
     use raftarium_sim::core::Transition;
 
     fn all(view: &View) -> Vec<Disc> {
-        let cut_off = &cut_off(&Reach::of(view), view.servers.len());
+        let cut_off = &cut_off(&Reach::of(view), view);
         discs(view, &Besides { usual: &DiskSettings::default(), mistaken: &[], cut_off })
     }
 

@@ -267,14 +267,13 @@ pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
 struct Cuts {
     reach: Reach,
     groups: Vec<Group>,
-    cut_off: Vec<NodeId>,
     divide: Divide,
 }
 
 impl Cuts {
     fn new(reach: Reach, ring: &Ring) -> Self {
         let groups = reach.groups();
-        Self { cut_off: cut_off(&reach, ring.servers.len()), divide: Divide::new(ring, &groups), groups, reach }
+        Self { divide: Divide::new(ring, &groups), groups, reach }
     }
 
     /// Returns the place of the server that each client has asked last. Without a partition, that doesn't matter.
@@ -291,8 +290,9 @@ impl PartialEq for Cuts {
 }
 
 /// Returns the servers that cannot reach a majority.
-fn cut_off(reach: &Reach, servers: usize) -> Vec<NodeId> {
-    (1..=servers as u64).map(NodeId).filter(|id| reach.is_cut_off(*id)).collect()
+fn cut_off(reach: &Reach, view: &View) -> Vec<NodeId> {
+    let members = view.members().in_effect();
+    view.servers.iter().map(|server| server.id).filter(|id| reach.is_cut_off(*id, members)).collect()
 }
 
 /// Draws everything below the links: the background, the regions, and the line of a partition.

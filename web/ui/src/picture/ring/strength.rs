@@ -24,9 +24,9 @@ impl Strength {
         let side = Vec::from_iter(group.iter().filter_map(|at| view.servers.get(*at)));
         let running = Vec::from_iter(side.iter().filter(|it| it.role.is_some() && !it.paused).map(|it| it.id));
 
-        // The newest log can win an election here, so its members count.
+        // The newest log can win an election here, so its members count unless they are outdated.
         let newest = side.iter().max_by_key(|server| (running.contains(&server.id), last_entry(server)));
-        let Some(members) = newest.map(|server| &server.membership).filter(|it| !it.voters().is_empty()) else {
+        let Some(members) = newest.map(|server| view.members().of(server)).filter(|it| !it.voters().is_empty()) else {
             return Self::default();
         };
         let share = Share::of(members, |id| running.contains(&id));

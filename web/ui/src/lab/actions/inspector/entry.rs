@@ -1,6 +1,6 @@
 //! The details of a log entry.
 
-use raftarium_sim::core::NodeId;
+use raftarium_sim::core::{Membership, NodeId};
 use raftarium_sim::outlook::{Fate, Prospect};
 use raftarium_sim::{EntryView, ServerView, View};
 use yew::prelude::*;
@@ -93,10 +93,9 @@ fn future(state: &State, entry: &EntryView, durable: &[NodeId]) -> Future {
     Future { verdict, reason: format!("{} {reason}{purpose}", copies_on_disk(&state.run.view, durable)) }
 }
 
-/// Counts the voters that have saved the entry. The leader's membership counts, or else that of the newest log.
+/// Counts the voters that have saved the entry.
 fn copies_on_disk(view: &View, durable: &[NodeId]) -> String {
-    let newest = view.servers.iter().max_by_key(|server| server.log.last().map_or(server.base, |last| last.id).term);
-    let voters = names::leader(view).or(newest).map_or(&[][..], |server| server.membership.voters());
+    let voters = view.members().in_effect().map_or(&[][..], Membership::voters);
 
     let saved = voters.iter().filter(|voter| durable.contains(voter)).count();
     format!("Saved by {saved} of {}.", count(voters.len() as u64, "voter", "voters"))

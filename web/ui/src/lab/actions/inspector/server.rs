@@ -32,7 +32,7 @@ pub(crate) fn server_facts(dispatch: &Dispatch, state: &State, id: NodeId) -> Ht
         };
     }
 
-    let known = names::leader(view).map_or(&server.membership, |leader| &leader.membership);
+    let known = view.members().in_effect().unwrap_or(&server.membership);
     let standing = Standing::of(known, id).words();
     let settings = with_scene(state, |scene| scene.world.settings(id).cloned()).unwrap_or_default();
     let now = state.playback.now;

@@ -99,6 +99,14 @@ fn the_sentence_tells_the_crash_that_begins_the_split_vote() {
 }
 
 #[test]
+fn the_sentence_tells_the_restart_of_a_leader_that_the_split_vote_needs() {
+    let state = press(page(setup(2), 1_000));
+
+    let lead = state.run.headline.line.lead();
+    assert!(lead.contains(" crashes and restarts, and S"), "{lead}");
+}
+
+#[test]
 fn the_vote_splits_without_a_leader_and_during_an_election() {
     for millis in [0, 100, 160, 175, 185] {
         votes_after_press(page(setup(5), millis), &format!("{millis} ms"));
