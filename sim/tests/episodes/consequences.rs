@@ -138,7 +138,7 @@ fn a_removed_server_is_no_voter_although_its_own_list_has_it() {
 
     let stopped = "The largest group has only 2 of 4 voters, so no write can commit.";
     watched.act(crash(1), 1);
-    assert_eq!((watched.headline().detail(), watched.count().1), (stopped, vec![3, 4]));
+    assert_eq!((watched.headline().detail(), watched.meter().groups[0].voters), (stopped, 4));
 
     watched.wait(1_000);
     assert_eq!(watched.headline().lead(), "S3 and S4 can’t reach a majority, so they lose every election.");
@@ -186,7 +186,7 @@ fn requests_that_wait_behind_a_stuck_one_are_no_traffic() {
     };
     watched.at_once([queue(1, 1), queue(2, 4)], 600);
 
-    assert_eq!(watched.headline().text, "S1 can’t reach a majority, so it can’t commit x=1.");
+    assert_eq!(watched.headline().lead(), "x=1 can never commit, because the new leader S4 lacks it.");
 }
 
 #[test]

@@ -90,7 +90,9 @@ impl<'a> Stage<'a> {
         let choice = match latest.filter(|pending| !pending.is_forgotten) {
             // The client waits for the election, even if that began before its request, unless no election can be won.
             Some(pending) if pending.is_searching(self.reach) => match Standing::of(self.reach) {
-                Some(standing) if !standing.is_enough() => Choice::Running(Running::Request(pending)),
+                Some(standing) if !standing.is_enough() && standing.warning().is_some() => {
+                    Choice::Running(Running::Request(pending))
+                }
                 _ => self.election_since(RecordId(0)).or_else(|| self.best(action, &|_| true))?,
             },
             Some(pending) => return self.follow(pending),
@@ -152,18 +154,15 @@ impl<'a> Stage<'a> {
     /// Gives constant traffic one steady sentence, which only faults and elections interrupt.
     fn during_stream(&self) -> Option<Line> {
         let election = self.election_since(self.reader.last_fault);
-        let latest = self.reader.requests.last_began;
+        let latest = self.reader.requests.last_began.max(self.reader.last_fault);
         let news = self.best(latest, &|choice| matches!(choice, Choice::Ended(End::Happened(_) | End::Won(_), _)));
         if let Some(choice) = election.or(news) {
             return self.line(choice);
         }
 
         let Some(leader) = self.reach.newest_leader() else {
-            return Some(steady(
-                "Requests keep coming, but the cluster has no leader.".into(),
-                Asks::NoLeader,
-                Thing::Cluster,
-            ));
+            let text = "Requests keep coming, but the cluster has no leader.".into();
+            return Some(self.with_warning(steady(text, Asks::NoLeader, Thing::Cluster)));
         };
 
         // The requests may all go to an old leader, or to a follower.
@@ -184,10 +183,11 @@ impl<'a> Stage<'a> {
         // The meter and the reasons are those of the request that the leader answers next.
         let mut pending = self.reader.requests.pending.iter();
         let next = pending.find(|it| !it.is_forgotten && it.request.server == leader.id);
-        Some(match next.and_then(|next| Running::Request(next).line(&self.reader.terms, self.reach)) {
+        let line = match next.and_then(|next| Running::Request(next).line(&self.reader.terms, self.reach)) {
             Some(line) => Line { lead: text.len(), text, ..line },
             None => steady(text, Asks::Leads, Thing::Server(leader.id)),
-        })
+        };
+        Some(if self.reach.answers(leader) { self.with_warning(line) } else { line })
     }
 
     /// Describes a cluster about which the story has nothing to tell.
@@ -307,23 +307,27 @@ impl<'a> Stage<'a> {
 
     /// Adds whether writes can commit, if an episode that seems to lead nowhere leaves that open.
     fn with_standing(&self, line: Line, running: Running<'_>) -> Line {
-        let is_hopeless = self.is_hopeless(Choice::Running(running));
-        if !is_hopeless && !matches!(running, Running::Request(_)) {
-            return line;
-        }
-        let Some(standing) = Standing::of(self.reach) else { return line };
-
-        // The search of a client usually ends with the next election, which needs no announcement.
-        let verdict = standing.verdict();
-        let is_told = match running {
-            Running::Request(pending) if pending.is_searching(self.reach) && !standing.is_enough() => true,
-            Running::Request(pending) => {
-                let is_plain_write = !is_read(&pending.request.op) && line.detail().is_empty();
-                matches!(verdict, Verdict::Doubtful(_)) && is_plain_write && !pending.is_stuck(self.reach)
+        match running {
+            Running::Election(_) if self.is_hopeless(Choice::Running(running)) => match Standing::of(self.reach) {
+                Some(standing) => line.with_further(&standing.sentence(standing.verdict())),
+                None => line,
+            },
+            Running::Election(_) => self.with_warning(line),
+            Running::Request(pending) if pending.is_searching(self.reach) => self.with_warning(line),
+            // The sentence about a request that is stuck already names the cause.
+            Running::Request(pending) if line.detail().is_empty() && !is_read(&pending.request.op) => {
+                if pending.is_stuck(self.reach) { line } else { self.with_warning(line) }
             }
-            Running::Election(_) | Running::Change(_) => true,
-        };
-        if is_told { line.with_further(&standing.sentence(verdict)) } else { line }
+            Running::Request(_) | Running::Change(_) => line,
+        }
+    }
+
+    /// Replaces the second sentence with a warning, if writes have stopped or may stop.
+    fn with_warning(&self, line: Line) -> Line {
+        match Standing::of(self.reach).and_then(|standing| standing.warning()) {
+            Some(warning) => line.with_detail(Some(warning)),
+            None => line,
+        }
     }
 
     /// Brings the second sentence about a new leader up to date.
@@ -346,7 +350,11 @@ impl<'a> Stage<'a> {
                 Some(self.with_standing(running.line(&self.reader.terms, self.reach)?, running))
             }
             Choice::Ended(End::Happened(happening), line) => Some(self.with_consequence(line.clone(), happening)),
-            Choice::Ended(End::Won(victory), line) => Some(self.after_victory(line.clone(), victory)),
+            Choice::Ended(End::Won(victory), line) => {
+                Some(self.with_warning(self.after_victory(line.clone(), victory)))
+            }
+            // The crash of a candidate ends its election, and may be the fault that stops writes.
+            Choice::Ended(End::NotWon(_) | End::PreVote(_), line) => Some(self.with_warning(line.clone())),
             Choice::Ended(_, line) => Some(line.clone()),
         }
     }

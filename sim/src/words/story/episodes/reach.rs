@@ -67,6 +67,11 @@ impl<'a> Reach<'a> {
         self.reaches(candidate, id) && self.links.carry_votes(candidate, id) && self.stores(id)
     }
 
+    /// Whether a leader can commit a write, and answer its client.
+    pub(super) fn answers(self, leader: &'a ServerView) -> bool {
+        works(leader) && self.stores(leader.id) && self.for_commit(leader).is_enough()
+    }
+
     /// Counts the voters that would confirm an entry of a server, against the copies that a commit needs.
     pub(super) fn for_commit(self, server: &'a ServerView) -> Share {
         let share = Share::of(self.members.of(server), |id| self.confirms(server.id, id));

@@ -9,7 +9,7 @@ use raftarium_core::{Instant, Mistake, NodeId};
 use super::Topic;
 use super::meter::{Counts, Meter};
 use super::proposal::Proposal;
-use super::reach::{Reach, works};
+use super::reach::Reach;
 use super::servers::Servers;
 use super::words::{Words, name};
 use crate::model::key::KeyOutput;
@@ -73,13 +73,13 @@ impl Pending {
 
     /// Whether the client will get no answer, as long as nothing changes.
     pub(super) fn is_stuck(&self, reach: Reach<'_>) -> bool {
-        let answers =
-            |leader: &ServerView| works(leader) && reach.stores(leader.id) && reach.lacks_for_commit(leader).is_none();
         match reach.leader(self.request.server) {
             _ if self.is_forgotten => true,
-            Some(leader) => !answers(leader),
+            Some(leader) => !reach.answers(leader),
             None if reach.server(self.request.server).is_some_and(|server| server.paused) => true,
-            None => self.is_searching(reach) && !reach.newest_leader().is_some_and(answers),
+            None if self.is_searching(reach) => !reach.newest_leader().is_some_and(|leader| reach.answers(leader)),
+            // The server has stepped down since it took the request.
+            None => self.proposal().is_some_and(|proposal| proposal.leader == self.request.server),
         }
     }
 

@@ -141,6 +141,17 @@ impl<'a> Standing<'a> {
         }
     }
 
+    /// Returns the sentence if it is bad news for the whole cluster. An old leader that is cut off is no such news.
+    pub(super) fn warning(&self) -> Option<String> {
+        let verdict = self.verdict();
+        let is_bad = match verdict {
+            Verdict::Commits | Verdict::NotHere => false,
+            Verdict::Nowhere | Verdict::Unanswered | Verdict::Doubtful(_) => true,
+            Verdict::Open => !self.leads && !self.is_enough(),
+        };
+        is_bad.then(|| self.sentence(verdict))
+    }
+
     pub(super) fn verdict(&self) -> Verdict {
         if !self.reach.servers.follow_rules() {
             return Verdict::Open;

@@ -42,6 +42,8 @@ const WARNINGS: [&str; 12] = [
 pub(super) enum Claim {
     Commits,
     NotBy(NodeId),
+    /// The leader distrusts a wiped follower, but only until its term ends.
+    NotInTermOf(NodeId),
     Nowhere,
 }
 
@@ -60,7 +62,8 @@ impl Claim {
 
         let (before, _) = text.split_once(" reaches no ").filter(|_| text.ends_with("and can’t commit."))?;
         let (_, number) = before.rsplit_once('S')?;
-        Some(Self::NotBy(NodeId(number.parse().expect("the number of a server"))))
+        let leader = NodeId(number.parse().expect("the number of a server"));
+        Some(if text.contains("with intact logs") { Self::NotInTermOf(leader) } else { Self::NotBy(leader) })
     }
 
     /// Whether the claim comes true in a copy of the displayed moment, in which nothing else happens.
@@ -75,6 +78,11 @@ impl Claim {
             Self::Commits => (0..ATTEMPTS_TO_COMMIT).any(|_| !attempt(&mut copy).is_empty()),
             Self::Nowhere => (0..ATTEMPTS_TO_FAIL).all(|_| attempt(&mut copy).is_empty()),
             Self::NotBy(leader) => (0..ATTEMPTS_TO_FAIL).all(|_| !attempt(&mut copy).contains(&leader)),
+            Self::NotInTermOf(leader) => {
+                let term = |view: &View| view.servers[leader.0 as usize - 1].term;
+                (0..ATTEMPTS_TO_FAIL)
+                    .all(|_| !attempt(&mut copy).contains(&leader) || term(&copy.view()) > term(&state.run.view))
+            }
         }
     }
 }
@@ -115,7 +123,8 @@ pub(super) fn check_warning(before: &View, state: &State) {
     };
     let last_command = state.run.all_records().iter().rfind(|it| is_command(it) && it.id.0 < view.records).cloned();
     let is_news = last_command.is_some_and(|it| it.id.0 >= before.records && is_fault_or_write(&it));
-    if !is_news || !view.violations.is_empty() || WARNINGS.iter().any(|words| line.text.contains(words)) {
+    let is_refused = line.text.starts_with("The command failed");
+    if !is_news || is_refused || !view.violations.is_empty() || WARNINGS.iter().any(|words| line.text.contains(words)) {
         return;
     }
 
