@@ -176,7 +176,7 @@ impl<'a> Standing<'a> {
             return Verdict::Unanswered;
         }
         if !self.has_both_quorums(&|id| self.is_counted(id)) {
-            return Verdict::Open;
+            return self.disturber().map_or(Verdict::Open, Verdict::Doubtful);
         }
         if let Some(doubt) = self.doubt() {
             return Verdict::Doubtful(doubt);
@@ -227,8 +227,12 @@ impl<'a> Standing<'a> {
         } else if !is_lasting && self.group().any(|it| reach.members.of(it) != self.members) {
             Some(Doubt::Members)
         } else {
-            reach.view.servers.iter().find(|other| self.is_disturbed_by(other)).map(|other| Doubt::Disturber(other.id))
+            self.disturber()
         }
+    }
+
+    fn disturber(&self) -> Option<Doubt> {
+        self.reach.view.servers.iter().find(|other| self.is_disturbed_by(other)).map(|other| Doubt::Disturber(other.id))
     }
 
     /// Whether a server outside the group hears no heartbeats, while its own messages arrive. Its higher terms then depose every
