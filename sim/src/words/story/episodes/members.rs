@@ -42,11 +42,11 @@ impl MemberChange {
         };
 
         let text = match reach.leader(leader).filter(|leader| leader.term == entry.term) {
+            _ if self.proposal.fate() == Fate::Doomed => "The change of the members can never commit.".into(),
             Some(leader) if reach.lacks_for_commit(leader).is_some() => {
                 format!("{change}, but can’t reach {quorum} to commit this change.")
             }
             Some(_) => format!("{change}, and waits for {quorum} to confirm it."),
-            None if self.proposal.fate() == Fate::Doomed => "The change of the members can never commit.".into(),
             None => "The change of the members has lost its leader, and isn’t committed.".into(),
         };
 

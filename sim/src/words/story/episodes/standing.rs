@@ -48,6 +48,7 @@ pub(super) enum Verdict {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Doubt {
     Setup,
+    Quorums,
     Links,
     Disks,
     Servers,
@@ -60,6 +61,7 @@ impl Doubt {
     fn subject(self) -> String {
         match self {
             Self::Setup => "the settings".into(),
+            Self::Quorums => "the larger quorum of a commit".into(),
             Self::Links => "faulty links".into(),
             Self::Disks => "faulty disks".into(),
             Self::Servers => "faulty servers".into(),
@@ -176,7 +178,9 @@ impl<'a> Standing<'a> {
             return Verdict::Unanswered;
         }
         if !self.has_both_quorums(&|id| self.is_counted(id)) {
-            return self.disturber().map_or(Verdict::Open, Verdict::Doubtful);
+            // A leader can go on committing as long as it stays. A group without one would win its election in vain.
+            let doubt = if self.leads { self.disturber() } else { Some(Doubt::Quorums) };
+            return doubt.map_or(Verdict::Open, Verdict::Doubtful);
         }
         if let Some(doubt) = self.doubt() {
             return Verdict::Doubtful(doubt);

@@ -128,6 +128,11 @@ pub(super) fn check_warning(before: &View, state: &State) {
         return;
     }
 
+    // The client is about to find a leader, and the next sentence tells what that leader can do.
+    if line.text.contains("looks for a leader") && view.servers.iter().any(is_leader) {
+        return;
+    }
+
     assert!(Claim::Commits.holds(state), "“{}” doesn't say that writes have stopped", line.text);
 }
 
