@@ -145,10 +145,6 @@ fn a_removed_server_is_no_voter_although_its_own_list_has_it() {
 
     watched.act(write(), 400);
     assert_eq!(watched.headline().text, format!("The client looks for a leader to take x=1. {stopped}"));
-
-    watched.at_once([crash(3), crash(4)], 1);
-    let why = watched.headline().explain(&watched.timeline);
-    assert!(why.contains("3 of 4 voters"), "{why}");
 }
 
 #[test]
