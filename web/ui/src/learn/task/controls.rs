@@ -55,7 +55,7 @@ fn label(control: Control, wording: Wording<'_>) -> &str {
 }
 
 /// Returns the action of a button. `None` while it has no purpose.
-fn action(control: Control, state: &State) -> Option<Action> {
+pub(super) fn action(control: Control, state: &State) -> Option<Action> {
     let view = &state.run.view;
     match control {
         Control::Write => Some(moves::write(view, state.run.setup.clients, None)),

@@ -6,6 +6,8 @@
 mod commentary;
 mod controls;
 pub(crate) mod line;
+#[cfg(test)]
+mod tests;
 
 use yew::prelude::*;
 

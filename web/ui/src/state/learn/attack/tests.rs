@@ -218,7 +218,7 @@ fn only_a_visitor_without_the_tour_is_told_what_raft_is() {
 
     Rc::make_mut(&mut state.visitor.progress).finished_tour();
     assert!(!explains(&state));
-    assert!(attack_as_html(&Rc::new(state)).contains("New in the logs"));
+    assert!(!attack_as_html(&Rc::new(state)).contains("New in"), "the tour has shown all parts of the picture");
 }
 
 #[test]
