@@ -19,9 +19,6 @@ use crate::widgets::count;
 const INTRODUCTION: &str = "Raft keeps the same data on several servers. One of them, the leader, copies each write to \
                             the others, and tells the client when it is saved.";
 
-/// The parts of the logs that the tour doesn't show.
-const NEW_IN_LOGS: &str = "New in the logs: the [[index]] above each column, and the [[term]] on each entry.";
-
 pub(super) fn caption(state: &State, attack: &Attack) -> Caption {
     let view = &state.run.view;
     let mut caption = match (attack.phase, attack.shown_damage(), attack.shown_step()) {
@@ -60,8 +57,8 @@ fn goal(state: &State, attack: &Attack) -> Caption {
     let open_hint = attack.hint.and_then(|hint| level.hints.get(hint));
     let mut remarks = Vec::new();
 
-    if is_first_screen(attack) && open_hint.is_none() {
-        remarks.push(text(if state.visitor.progress.has(TOUR) { NEW_IN_LOGS } else { INTRODUCTION }, view));
+    if is_first_screen(attack) && open_hint.is_none() && !state.visitor.progress.has(TOUR) {
+        remarks.push(text(INTRODUCTION, view));
     }
     if let (Some(off), None, None) = (&level.off, open_hint, attack.dead_end()) {
         remarks
