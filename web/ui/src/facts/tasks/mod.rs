@@ -1,18 +1,22 @@
 //! Free play with a goal: the short tasks that follow the lessons, and the challenges of the tour.
 //!
-//! A task states only its goal. Its steps are states that every solution passes, and each has a hint with the clicks.
-//! Each task also lists the controls that it needs, and the page shows no others. [`plans`] has the tasks, and [`goals`]
-//! recognizes their steps.
+//! A task states only its goal, and only [`goals`] decides whether it is done, from the [`past`] of the run. The steps of a
+//! task are the usual way there. They follow the [`states`] of the cluster, and each has a hint with the clicks. When an
+//! attempt has failed, the task says why and what to do, and no attempt spoils the next one.
+//!
+//! Each task also lists the controls that it needs, and the page shows no others. [`plans`] has the tasks.
 
 mod goals;
+mod past;
 mod plans;
+mod states;
 
 use raftarium_sim::core::{NodeId, Term};
 use raftarium_sim::{Command, View};
 
-use self::goals::Goal;
-pub(crate) use self::goals::{is_refused_for_its_log, reached_by};
+pub(crate) use self::past::Past;
 use self::plans::{CHALLENGES, Plan, TASKS};
+pub(crate) use self::states::{is_refused_for_its_log, reached_by};
 use crate::facts::names::leader;
 use crate::facts::progress::{Progress, TOUR};
 
@@ -59,11 +63,20 @@ pub(crate) struct Task {
     /// The highest term of a leader, and the number of requests, when the step began.
     term: Term,
     requests: usize,
+    complaint: Option<Complaint>,
+}
+
+/// The text of the last setback. It stays until the learner's next move, even if the cluster has changed by then.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Complaint {
+    says: &'static str,
+    /// The number of commands so far.
+    commands: usize,
 }
 
 impl Task {
     fn new(number: u32, view: &View) -> Self {
-        Self { number, step: 0, term: Term(0), requests: 0 }.begun(view)
+        Self { number, step: 0, term: Term(0), requests: 0, complaint: None }.begun(view)
     }
 
     /// Begins the task that fits every cluster.
@@ -94,7 +107,13 @@ impl Task {
         let mut words = text.split(' ');
         let mut next = || words.next()?.parse::<u32>().ok();
         let number = next().filter(|number| (*number as usize) < TASKS.len())?;
-        Some(Self { number, step: next()? as usize, term: Term(next()?.into()), requests: next()? as usize })
+        Some(Self {
+            number,
+            step: next()? as usize,
+            term: Term(next()?.into()),
+            requests: next()? as usize,
+            complaint: None,
+        })
     }
 
     fn begun(self, view: &View) -> Self {
@@ -135,7 +154,7 @@ impl Task {
 
     /// Returns the goal, or the last sentence.
     pub(crate) fn says(self) -> &'static str {
-        if self.is_done() { self.plan().moral } else { self.plan().goal }
+        if self.is_done() { self.plan().moral } else { self.plan().asks }
     }
 
     /// Returns the clicks for the current step. `None` after the last one.
@@ -143,14 +162,29 @@ impl Task {
         self.plan().steps.get(self.step).map(|step| step.hint)
     }
 
-    /// Returns the task after the student has reached this view.
-    pub(crate) fn after(self, view: &View) -> Self {
-        match self.plan().steps.get(self.step).map(|step| step.goal) {
-            Some(goal) if self.reaches(goal, view) => Self { step: self.step + 1, ..self }.begun(view),
-            // The write has met the other fate, so the learner needs a new one.
-            Some(Goal::Inherited | Goal::Erased) if !self.is_stranded(view) => Self::new(self.number, view),
-            // After a step back in time, the next request has an old number.
-            _ => Self { requests: self.requests.min(view.requests.len()), ..self },
+    /// Returns why the last attempt has not met the goal, and what to do. For a challenge, this is the key of a text.
+    pub(crate) fn setback(self) -> Option<&'static str> {
+        self.complaint.map(|complaint| complaint.says)
+    }
+
+    /// Returns the task after all that has happened so far.
+    pub(crate) fn after(mut self, past: &Past<'_>) -> Self {
+        let (plan, view, commands) = (self.plan(), past.view, past.commands.len());
+        let Some(step) = plan.steps.get(self.step) else { return self };
+
+        // After a step back in time, the next request has an old number.
+        self.requests = self.requests.min(view.requests.len());
+        self.complaint = self.complaint.filter(|complaint| complaint.commands == commands);
+
+        if plan.goal.is_met(self, past) {
+            return Self { step: plan.steps.len(), complaint: None, ..self };
         }
+        if step.until.is_some_and(|until| until.holds(self, past)) {
+            return Self { step: self.step + 1, complaint: None, ..self }.begun(view).after(past);
+        }
+
+        let Some(setback) = step.setbacks.iter().find(|setback| setback.when.holds(self, past)) else { return self };
+        let complaint = Some(Complaint { says: setback.says, commands });
+        Self { step: if setback.starts_over { 0 } else { self.step }, complaint, ..self }
     }
 }

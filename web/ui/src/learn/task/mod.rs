@@ -95,15 +95,17 @@ fn done(conclusion: Html) -> Html {
 }
 
 /// Returns the lines below the goal: what a click does, or after the first action what has followed from it, and the open `hint`.
+/// The reason for a failed attempt takes the place of the commentary.
 fn remarks(state: &State, task: Task, hint: Option<&str>) -> Vec<Html> {
     let wording = Wording::of(state);
     let usage = task.click().map(|click| remark("usage", usage(click, wording).into()));
+    let setback = task.setback().map(|says| remark("commentary wrong", wording.page(says, says).into()));
 
     let first = match state.notice.as_deref() {
         Some(notice) if !wording.is_translated() => Some(player::notice(notice)),
         // The simulator gives its reasons in English.
         Some(notice) if notice.about == About::Command => Some(remark("wrong", wording.page("impossible", "").into())),
-        _ => commentary::sentence(state, wording).map(|sentence| remark("commentary", sentence)).or(usage),
+        _ => setback.or_else(|| Some(remark("commentary", commentary::sentence(state, wording)?))).or(usage),
     };
     first.into_iter().chain(hint.map(player::hint)).collect()
 }

@@ -6,7 +6,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::{Run, Shared};
 
 use crate::facts::path::Station;
-use crate::facts::tasks::Task;
+use crate::facts::tasks::{Past, Task};
 use crate::state::address::Address;
 use crate::state::learn::lesson::{Learning, Turn};
 use crate::state::{Action, Extras, PanelAction, Place, PlaybackAction, RunAction, Selection, Shelf, State, Wanted};
@@ -64,7 +64,7 @@ impl State {
     /// Notes the learner's progress towards the goal.
     pub(super) fn follow_task(&mut self) {
         let Some(task) = self.place.task() else { return };
-        let now = task.after(&self.run.view);
+        let now = task.after(&Past::new(&self.run.view, &self.commands_so_far(), self.run.timeline.borrow().records()));
         if now == task {
             return;
         }

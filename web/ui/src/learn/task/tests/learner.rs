@@ -13,17 +13,15 @@ use crate::facts::progress::{Progress, TOUR};
 use crate::facts::tasks::{Click, Control, Task};
 use crate::fixture::{self, after};
 use crate::learn::task::controls;
-use crate::state::learn::lesson::Turn;
+use crate::state::learn::lesson::{Learning, Turn};
 use crate::state::{
-    Action, OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, Shelf, State, Wanted,
+    Action, OpenAction, Opened, PanelAction, Place, PlaceAction, PlaybackAction, RunAction, Selection, Shelf, State,
+    Wanted,
 };
 
 /// The screens of the challenges. Their numbers follow those of the tasks.
 const CHALLENGES: [&str; 4] = ["your-leader", "your-crashes", "your-candidate", "your-faults"];
 pub(super) const FIRST_CHALLENGE: usize = 16;
-
-/// The simulated time between two frames.
-const FRAME: Duration = Duration::from_millis(10);
 
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Move {
@@ -78,27 +76,33 @@ impl Learner {
         self.state.place.task().expect("a task")
     }
 
+    /// Keeps only what a saved stop has of the task.
+    pub(super) fn reload(&mut self) {
+        let task = Task::read(&self.task().to_text()).expect("a stored task");
+        Rc::make_mut(&mut self.state).place = Place::learn(Learning::Task { task, told: None });
+    }
+
     /// Makes the moves, but stops in the frame in which the task is done.
     pub(super) fn play(&mut self, moves: &[Move]) {
-        for next in moves {
-            let frames = if let Move::Wait(millis) = next { millis / FRAME.as_millis() as u64 } else { 1 };
-            for _ in 0..frames {
+        for &next in moves {
+            let frames = if let Move::Wait(millis) = next { frames(millis) } else { vec![Duration::ZERO] };
+            for frame in frames {
                 if self.task().is_done() {
                     return;
                 }
-                self.make(*next);
+                self.make(next, frame);
             }
         }
     }
 
-    fn make(&mut self, next: Move) {
-        if let Move::Wait(_) = next {
-            Rc::make_mut(&mut self.state).go_on(FRAME);
+    fn make(&mut self, next: Move, frame: Duration) {
+        if !frame.is_zero() {
+            Rc::make_mut(&mut self.state).go_on(frame);
         }
 
         let before = self.state.run.record_count() as u64;
         self.state = after(Rc::clone(&self.state), self.action(next));
-        if !matches!(next, Move::Wait(_)) {
+        if frame.is_zero() {
             self.cuts.push((before, self.state.run.view.cuts.clone()));
         }
     }
@@ -149,6 +153,12 @@ impl Learner {
             _ => Move::Wait(random.choose(&[10, 20, 50, 400])),
         }
     }
+}
+
+/// Divides a wait into frames. A long wait has long frames, as on a slow device.
+fn frames(millis: u64) -> Vec<Duration> {
+    let frame = (millis / 4).max(10);
+    vec![Duration::from_millis(frame); (millis / frame) as usize]
 }
 
 fn lab_after_lesson() -> Rc<State> {

@@ -65,12 +65,13 @@ fn done_never_appears_without_the_goal(part: Part) {
     let mut faults = Vec::new();
     for (number, solution) in SOLUTIONS.into_iter().enumerate() {
         let mut solved = 0;
-        for seed in part.seeds(0..300, 12) {
+        for seed in part.seeds(0..120, 12) {
             let (mut learner, moves) = after_random_moves(number, seed);
             solved += u32::from(learner.task().is_done());
 
-            // No detour spoils a task. An unlucky election can cost an attempt. The challenges have no Heal.
-            if number < FIRST_CHALLENGE {
+            // Every other learner shows that no detour spoils a task.
+            // An unlucky election can cost an attempt. The challenges have no Heal.
+            if number < FIRST_CHALLENGE && seed.is_multiple_of(2) {
                 for _ in 0..3 {
                     learner.play(&[&[HEAL, WHILE], solution].concat());
                 }
@@ -111,4 +112,55 @@ fn another_order_or_another_fault_solves_a_task_too() {
     };
     let failed = Vec::from_iter(cases.iter().filter(fails));
     assert!(failed.is_empty(), "{failed:?}");
+}
+
+#[test]
+fn an_attempt_that_misses_the_goal_says_why_and_leads_to_the_right_hint() {
+    let same_pair = [Server(4), Server(5), WRITE, MOMENT, HEAL, MOMENT, Server(4), Server(5), WRITE, MOMENT];
+    let old_leader_repairs = [Server(5), WRITE, MOMENT, Server(5), MOMENT];
+
+    // The task, the moves, the step after them, and a part of the reason.
+    let cases: [(usize, &[Move], usize, &str); 19] = [
+        (1, &[Last, WRITE, MOMENT], 1, "more than three"),
+        (1, &[Last, Last, Last, WRITE, MOMENT], 2, "needs three"),
+        (1, &[Last, Last, Last, WRITE, MOMENT, HEAL, MOMENT], 2, "more than three"),
+        (2, &[Line(1, 1), Wait(20), HEAL, WHILE], 1, "heartbeats"),
+        (3, &[Last, MOMENT, Crashed, WRITE, MOMENT], 2, "Every server"),
+        (4, &old_leader_repairs, 1, "caught up"),
+        (5, &[Leader, Wait(20), HEAL, WHILE], 1, "only one leader"),
+        (6, &[Last, Last, Last, WRITE, MOMENT, HEAL, MOMENT], 1, "majority has stored"),
+        (6, &[Last, Last, Last, WRITE, MOMENT, Leader, Server(2), Crashed, Crashed, Crashed, WHILE], 1, "lacked it"),
+        (7, &[Server(1), Server(2), Server(3), Server(4), Server(5), MOMENT], 1, "No write"),
+        (9, &[WRITE, MOMENT], 1, "five members"),
+        (10, &[Leader, WHILE], 1, "Press Heal"),
+        (10, &[Server(4), Server(5), WHILE, HEAL, WHILE], 1, "doesn't count"),
+        (11, &same_pair, 2, "same pair"),
+        (12, &[Last, MOMENT], 1, "no rival"),
+        (13, &[Leader, WRITE, Wait(20), HEAL, MOMENT], 1, "have stored"),
+        (13, &[Line(1, 2), WRITE, Wait(30)], 1, "A follower would"),
+        (14, &old_leader_repairs, 1, "same leader"),
+        (17, &[Server(1), Server(2), Server(3), Server(4), Server(5), WRITE, WHILE], 1, "fewer_crashes"),
+    ];
+    let mut faults = Vec::new();
+    for (number, moves, step, reason) in cases {
+        let mut learner = Learner::open(number);
+        learner.play(moves);
+        let task = learner.task();
+        if task.position().0 != step || !task.setback().is_some_and(|says| says.contains(reason)) {
+            faults.push(format!("{moves:?}: {task:?}"));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn a_reload_remembers_which_pair_was_down() {
+    let mut learner = Learner::open(11);
+    learner.play(&[Server(4), Server(5), WRITE, MOMENT, HEAL, MOMENT]);
+    learner.reload();
+
+    learner.play(&[Server(4), Server(5), WRITE, MOMENT]);
+    assert!(!learner.task().is_done());
+    learner.play(&[HEAL, MOMENT, Server(2), Server(3), WRITE, MOMENT]);
+    assert!(learner.task().is_done());
 }

@@ -120,17 +120,6 @@ fn no_two_tasks_of_a_learner_have_the_same_solution() {
 }
 
 #[test]
-fn a_write_that_its_own_leader_commits_starts_the_task_again() {
-    for (lesson, progress) in [(6, ""), (3, "tour")] {
-        let stranded = [(crash(&[3, 4, 5]), 100), (vec![write(1)], 100)].iter().fold(open(lesson, progress), play);
-        assert_eq!(task(&stranded).position(), (3, 3));
-
-        let healed = play(stranded, &(restart(&[3, 4, 5]), 500));
-        assert_eq!(task(&healed).position(), (1, 3));
-    }
-}
-
-#[test]
 fn a_task_leads_back_to_the_end_of_its_lesson_and_on_to_the_next_part() {
     let wanted = |turn| after(open(3, ""), [PlaceAction::Learn(turn).into()]).opening.wanted.clone().expect("a file");
 
