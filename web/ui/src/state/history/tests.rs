@@ -9,7 +9,7 @@ use super::saved::Unsaved;
 use super::*;
 use crate::facts::aims::Aim;
 use crate::facts::path::Station;
-use crate::fixture::{after, at, crash, start};
+use crate::fixture::{after, at, crash, released, start};
 use crate::state::address::Address;
 use crate::state::lab::tools::{Order, Progress};
 use crate::state::lab::whiteboard::Draft;
@@ -258,6 +258,19 @@ fn a_reload_keeps_the_versions_of_the_whiteboard() {
     for (action, logs) in [(BoardAction::Undo, "S1: 1"), (BoardAction::Redo, "S1: 3")] {
         let again = after(Rc::new(reloaded(&board).expect("just saved")), [action.into()]);
         assert_eq!(again.whiteboard().expect("a whiteboard").draft.logs, logs);
+    }
+}
+
+#[test]
+fn a_released_stop_continues_its_task_at_the_same_step() {
+    let sample: serde_json::Value = serde_json::from_str(&released("496930bf/tasks.json")).expect("a sample");
+    for entry in sample["entries"].as_array().expect("a list") {
+        let text = sample["storage"][format!("raftarium-stop:{}", entry["state"])].as_str().expect("a stop");
+        let state = after(Rc::new(saved::read(StopId(1), text).expect("a run")), [PlaybackAction::Frame(0).into()]);
+
+        let task = state.place.task().expect("a task");
+        let (step, steps) = task.position();
+        assert!(entry["done"] == step - 1 && entry["steps"] == steps && task.setback().is_none(), "{task:?}");
     }
 }
 
