@@ -52,7 +52,7 @@ function watchTimers() {
  * would take two of its presses for one double press. Runs in the page.
  */
 function delayEvents() {
-  const { get } = Object.getOwnPropertyDescriptor(Event.prototype, "timeStamp");
+  const { get } = /** @type {{ get: () => number }} */ (Object.getOwnPropertyDescriptor(Event.prototype, "timeStamp"));
   let delay = 0;
   Object.defineProperty(Event.prototype, "timeStamp", {
     get() {

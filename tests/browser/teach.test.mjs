@@ -224,7 +224,7 @@ test("an old link into a lecture opens the same passage, and its lessons print w
   await page.goto(`${visit.url}${lecture}&part=key`);
   await page.getByRole("checkbox", { name: "With the questions of lessons" }).check();
   await page.getByRole("heading", { name: /^3(\.1)?$/ }).waitFor();
-  const samples = await page.locator(".handout .cell-sample:not(.commit)").evaluateAll((all) => all.map((sample) => getComputedStyle(sample, "::before").content));
+  const samples = await page.locator(".handout .cell-sample:not(.commit)").evaluateAll((/** @type {Element[]} */ all) => all.map((sample) => getComputedStyle(sample, "::before").content));
   assert.deepEqual([...new Set(samples)], ['"2"'], "no sample of a legend is an empty box");
   assert.doesNotMatch(await page.locator(".handout").innerText(), /\*\*|\[\[|@then|@deeper/);
 });

@@ -99,7 +99,7 @@ test("a short line is read when it is pasted, but not while it is typed", async 
 
 test("an example that can't be loaded is reported as such", async (t) => {
   const { page, person } = await meet(visit, t, "#your-cluster", { expectsProblems: true });
-  await page.route("**/outages/node-b.log", (route) => route.abort());
+  await page.route("**/outages/node-b.log", (/** @type {import("playwright-core").Route} */ route) => route.abort());
   await person.button("Show an example").click();
   await page.getByText("The example could not be loaded.").waitFor();
 });
