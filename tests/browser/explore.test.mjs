@@ -105,7 +105,7 @@ test("an operation runs between two checks, or is refused by the first one", asy
   assert.equal((await person.committedOn("x=1")).length, 5);
 
   await person.button("Crash servers, then try a restart").click();
-  await outcome(panel, "Refused: writes would stop").waitFor();
+  await outcome(panel, "Refused when you asked. The reason at that time: writes would stop").waitFor();
   const crashed = (await person.servers()).filter((server) => server.role === "crashed");
   assert.deepEqual(crashed.map((server) => server.id), ["S4", "S5"]);
   await close(person, panel);

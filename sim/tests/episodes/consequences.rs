@@ -128,6 +128,18 @@ fn a_write_to_a_cluster_that_is_down_says_so() {
 }
 
 #[test]
+fn a_heal_that_brings_a_higher_term_back_announces_the_election() {
+    let mut watched = Watched::new(Setup { raft: Settings::plain(), ..Setup::default() });
+    watched.act(split(&[5]), 1_000);
+    let view = watched.timeline.view();
+    assert!(view.servers[4].term > view.servers[0].term);
+
+    watched.act(Command::HealAll, 1);
+
+    assert_eq!(watched.headline().detail(), "A higher term forces an election. Then writes can commit.");
+}
+
+#[test]
 fn a_removed_server_is_no_voter_although_its_own_list_has_it() {
     let mut watched = Watched::new(Setup::default());
     watched.act(remove(5), 200);

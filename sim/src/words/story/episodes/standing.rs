@@ -129,7 +129,8 @@ impl<'a> Standing<'a> {
         let restriction = self.reach.restriction(self.counter);
 
         match verdict {
-            Verdict::Commits if self.leads => format!("{subject} a {goal}, so writes can commit."),
+            Verdict::Commits if self.has_lasting_leader() => format!("{subject} a {goal}, so writes can commit."),
+            Verdict::Commits if self.leads => "A higher term forces an election. Then writes can commit.".into(),
             Verdict::Commits => format!("Writes stop until the {goal}’s next election."),
             Verdict::NotHere => format!("{subject} no {goal}{restriction}, and can’t commit."),
             Verdict::Nowhere if !self.reach.view.servers.iter().any(works) => {

@@ -64,6 +64,12 @@ const NO_ELECTION: Setback = retry(All(&[NoMajority, Not(&HasLeader)]), NEEDS_MA
 const TOO_MANY_DOWN: Setback = retry(Down(3), "A write needs three running servers. Restart one.");
 const TOO_FEW_DOWN: Setback =
     retry(JustSaved, "That write had more than three running servers. Write while two are down.");
+const BACK_TOO_EARLY: Setback =
+    start_over(Not(&Down(2)), "More than three servers are running again. Write while two are down.");
+const FOLLOWER_BACK: Setback = start_over(
+    All(&[HasLeader, Not(&FollowerAway), Not(&Behind)]),
+    "All servers are running, and none has missed a write. Crash a follower, and then write.",
+);
 const NOBODY_MISSED: Setback =
     retry(All(&[JustSaved, Not(&Behind)]), "Every server has stored that write. Write again while a follower is down.");
 const BEFORE_REMOVAL: Setback = retry(JustSaved, "That write was for five members. Write again after the removal.");
@@ -82,7 +88,8 @@ const IN_CHARGE: Situation = All(&[HasLeader, Not(&LeaderAlone), Not(&Disturber)
 const WRITE: Step = step(Saved, "Press Write.", &[NO_MAJORITY]);
 const CRASH_FOLLOWER: Step =
     step(Any(&[FollowerAway, Behind]), "Click a follower to crash it.", &[NO_MAJORITY, NOBODY_MISSED]);
-const MISS_WRITE: Step = step(Behind, "Press Write while a follower is down.", &[NO_MAJORITY, NOBODY_MISSED]);
+const MISS_WRITE: Step =
+    step(Behind, "Press Write while a follower is down.", &[NO_MAJORITY, FOLLOWER_BACK, NOBODY_MISSED]);
 
 /// The first task is for a cluster that has left a lesson in the middle. The last five are for learners who have finished the
 /// tour, which has already shown them the usual tasks of these lessons. A stored task has a position in this list.
@@ -102,7 +109,7 @@ pub(super) static TASKS: [Plan; 16] = [
         goal: Goal::WrittenByThree(1),
         steps: &[
             step(Down(2), "A majority must remain. Click two servers to crash them.", &[TOO_FEW_DOWN]),
-            last("Press Write while exactly two servers are crashed.", &[TOO_MANY_DOWN, NO_MAJORITY, TOO_FEW_DOWN]),
+            last("Press Write while exactly two servers are crashed.", &[TOO_MANY_DOWN, NO_MAJORITY, BACK_TOO_EARLY]),
         ],
         click: Some(Click::CrashOrRestart),
         controls: &[Control::Write],

@@ -11,7 +11,8 @@ use crate::state::lab::tools::consistency::LogConflict;
 
 pub(super) fn health(operating: &Operating) -> Outcome {
     if let Progress::Refused(error) = &operating.progress {
-        return Outcome::Bad(format!("Refused: {error}."));
+        // The result stays on the screen after its cause has ended.
+        return Outcome::Bad(format!("Refused when you asked. The reason at that time: {error}."));
     }
     let Some(status) = &operating.before else { return Outcome::Ahead("Would a majority be left?") };
 

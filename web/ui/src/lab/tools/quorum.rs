@@ -233,8 +233,8 @@ mod tests {
 
     #[test]
     fn a_refusal_counts_one_voter_in_the_singular() {
-        let refused =
-            "Refused: writes would stop: during the plan, only 1 voter could be reached, but the cluster needs 2.";
+        let refused = "Refused when you asked. The reason at that time: writes would stop: during the plan, only 1 voter \
+             could be reached, but the cluster needs 2.";
         assert_eq!(health(&Operating::of(&done(cluster(3), WEAKEN).run)), Outcome::Bad(refused.to_owned()));
     }
 

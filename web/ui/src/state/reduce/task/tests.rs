@@ -105,6 +105,17 @@ fn each_task_ends_after_its_steps_and_not_before() {
 }
 
 #[test]
+fn a_step_that_the_learner_undoes_is_no_longer_counted() {
+    for (lesson, servers) in [(1, &[4, 5][..]), (3, &[5]), (4, &[5])] {
+        let begun = play(open(lesson, ""), &(crash(servers), 100));
+        assert_eq!(task(&begun).position().0, 2, "task {lesson}");
+
+        let undone = task(&play(begun, &(restart(servers), 100)));
+        assert_eq!((undone.position().0, undone.setback().is_some()), (1, true), "task {lesson}");
+    }
+}
+
+#[test]
 fn no_two_tasks_of_a_learner_have_the_same_solution() {
     let solves = |solution: &Solution, other: &Solution| {
         let end: Rc<State> = solution.moves.iter().fold(open(other.lesson, other.progress), play);
