@@ -78,8 +78,8 @@ test("a student of 0.1.6 keeps the step and the solved task, and a tab keeps ski
   assert.deepEqual(problems, []);
 });
 
-for (const commit of ["496930bf", "c65c9103"]) {
-  test(`a tab of ${commit} keeps the run and the progress of each task`, (t) => opensTasks(t, sample(`${commit}/tasks.json`)));
+for (const name of ["496930bf/tasks.json", "c65c9103/tasks.json"]) {
+  test(`a tab of ${name} keeps the run and the progress of each task`, (t) => opensTasks(t, sample(name)));
 }
 
 /** Opens a tab with the history and the session storage of a sample, and goes back through its tasks. */

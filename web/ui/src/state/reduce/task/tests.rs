@@ -110,7 +110,7 @@ fn a_step_that_the_learner_undoes_is_no_longer_counted() {
         let begun = play(open(lesson, ""), &(crash(servers), 100));
         assert_eq!(task(&begun).position().0, 2, "task {lesson}");
 
-        let undone = task(&play(begun, &(restart(servers), 100)));
+        let undone = task(&play(begun, &(restart(&[5]), 100)));
         assert_eq!((undone.position().0, undone.setback().is_some()), (1, true), "task {lesson}");
     }
 }
