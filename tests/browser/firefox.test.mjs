@@ -23,7 +23,7 @@ const lacksFirefox = !executablePath && "it needs Firefox. On Debian: `sudo apt-
 const has = (page, selector) => page.waitForSelector(selector);
 const shows = (page, words) => page.waitForFunction((wanted) => document.body.innerText.includes(wanted), {}, words);
 const press = (page, name) => page.locator(`::-p-xpath(//button[normalize-space()="${name}" or @aria-label="${name}"])`).click();
-const started = (page) => page.waitForFunction(() => !document.querySelector(".starting"));
+const started = (page) => page.waitForFunction(() => !document.querySelector(".starting progress"));
 
 // CI must have Firefox.
 describe("in Firefox", { skip: !process.env.CI && lacksFirefox }, () => {
@@ -168,8 +168,10 @@ describe("in Firefox", { skip: !process.env.CI && lacksFirefox }, () => {
       request.url().endsWith("article.html") ? request.respond({ contentType: "text/html", body }) : request.continue(),
     );
 
-    await page.locator('raft-cluster >>> [aria-label^="Crash"][aria-label*="a leader"]').click();
-    await has(page, 'raft-cluster >>> [aria-label^="Restart"]');
+    // Puppeteer's own waiting doesn't notice changes inside a shadow root.
+    const find = (label) => eventually(`a server has the label "${label}"`, () => page.$(`raft-cluster >>> [aria-label*="${label}"]`));
+    await (await find("a leader in term")).click();
+    await find("Restart S");
     assert.deepEqual(exceptions, []);
   });
 });

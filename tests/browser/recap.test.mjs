@@ -39,7 +39,7 @@ test("a link shows the whole lesson after the tour, also after a reload", async 
   await shows(page, `${LESSON}&step=2`);
 
   await page.reload();
-  await page.getByText("its position in the").waitFor();
+  await page.getByText("The position of an").waitFor();
   assert.equal(await page.getByText(REMARK).count(), 0);
   await press(page, "Next");
   await shows(page, `${LESSON}&step=3`);

@@ -160,6 +160,18 @@ fn a_removed_server_is_no_voter_although_its_own_list_has_it() {
 }
 
 #[test]
+fn a_server_that_has_missed_its_removal_loses_for_that_reason() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(split(&[5]), 1);
+    watched.act(remove(5), 200);
+
+    watched.at_once((1..=4).map(crash), 1);
+    watched.wait(1_000);
+
+    assert_eq!(watched.headline().lead(), "S5 is no longer a member, so it loses every election.");
+}
+
+#[test]
 fn a_write_says_which_fault_stops_it() {
     let lossy = Command::SetAllLinks { settings: LinkSettings { loss_ppm: 900_000, ..LinkSettings::default() } };
     let cases = [

@@ -40,7 +40,7 @@ const FRAME_MS: u64 = 50;
 const ACTIONS: usize = 8;
 
 /// Parts of the sentences that all visits together must show.
-const KINDS: [&str; 40] = [
+const KINDS: [&str; 39] = [
     "asks for votes",
     "and leads term",
     "split the vote",
@@ -78,7 +78,6 @@ const KINDS: [&str; 40] = [
     "with working disks",
     "answers no write",
     "may stop writes",
-    "is no longer a member",
     "The change needs",
     "will break the tie",
 ];
