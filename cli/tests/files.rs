@@ -97,3 +97,20 @@ fn other_texts_are_no_json() {
         assert_eq!((output.code, &*output.stderr), (Some(3), error), "{command}");
     }
 }
+
+#[test]
+#[cfg(unix)]
+fn an_endless_file_is_refused() {
+    let folder = Folder::new("endless");
+    for (command, reason) in [
+        ("replay", "a file can have at most 500 MB"),
+        ("attack", "a file can have at most 500 MB"),
+        ("join", "a file can have at most 500 MB"),
+        ("check", "can have at most 500 MB"),
+        ("explain", "this is a device"),
+    ] {
+        let output = raftarium(&folder, &[command, "/dev/zero"]);
+        assert_eq!(output.code, Some(3), "{command}");
+        assert!(output.stderr.contains(reason), "{command}: {}", output.stderr);
+    }
+}

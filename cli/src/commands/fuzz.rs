@@ -64,8 +64,8 @@ pub(crate) struct Options {
     #[arg(long, value_name = "I/N", default_value_t = Shard::WHOLE)]
     shard: Shard,
     /// The number of threads [default: one per core]
-    #[arg(long, value_name = "K", value_parser = values::number::<NonZeroUsize>("1 or more"))]
-    jobs: Option<NonZeroUsize>,
+    #[arg(long, value_name = "K", value_parser = values::within(1..=JOBS_MAX))]
+    jobs: Option<u32>,
     /// Start no more seeds after this time, such as 8h
     #[arg(long, value_name = "T", value_parser = values::time)]
     budget: Option<Duration>,
@@ -86,12 +86,16 @@ pub(crate) struct Options {
     json: bool,
 }
 
+/// The most threads that `--jobs` can ask for. Further threads than cores gain nothing, and the largest machines have about
+/// 2,000 cores.
+const JOBS_MAX: u32 = 4_096;
+
 /// The mistakes that one `--mistake` names.
 type Mistakes = Vec<Mistake>;
 
 impl Options {
     fn jobs(&self) -> usize {
-        self.jobs.or_else(|| thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get)
+        self.jobs.map_or_else(|| thread::available_parallelism().map_or(1, NonZeroUsize::get), |jobs| jobs as usize)
     }
 }
 

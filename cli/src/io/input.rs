@@ -12,6 +12,9 @@ use crate::error::Error;
 
 /// The number of bytes that are read at once.
 const CHUNK: usize = 1 << 20;
+/// The most bytes of one file that the program holds in memory. Without a limit, a device or an archive that unpacks without
+/// end would use up the memory. The page opens recordings of up to 200 MB, and runs of up to 16 MB.
+const HELD_MAX: usize = 500_000_000;
 
 const WAITING: &str = if cfg!(windows) {
     "Waiting for input. Paste it, and then press Ctrl-Z and Enter on an empty line. Ctrl-C quits."
@@ -98,13 +101,7 @@ pub(crate) fn text(path: &Path) -> Result<String, Error> {
 pub(crate) fn short_text(path: &Path, max: usize) -> Result<String, Error> {
     let too_long = || Error::Malformed { given: name(path), reason: format!("the text has more than {max} bytes") };
     // UTF-16 needs up to twice as many bytes, and a mark of their order.
-    let encoded_max = 2 * max + 2;
-
-    let mut bytes = Vec::new();
-    open(path)?.take(encoded_max as u64 + 1).read_to_end(&mut bytes).map_err(|source| unreadable(path, source))?;
-    if bytes.len() > encoded_max {
-        return Err(too_long());
-    }
+    let bytes = at_most(path, 2 * max + 2)?.ok_or_else(too_long)?;
 
     let text = decoded(path, bytes)?;
     if text.len() > max { Err(too_long()) } else { Ok(text) }
@@ -130,20 +127,25 @@ fn decoded(path: &Path, bytes: Vec<u8>) -> Result<String, Error> {
 ///
 /// # Errors
 ///
-/// If the file cannot be read, or the memory does not suffice for a line.
+/// If the file cannot be read, or a line is too long.
 pub(crate) fn lines(path: &Path, mut take: impl FnMut(&str)) -> Result<(), Error> {
-    let (mut rest, mut fits, mut is_utf16) = (Vec::new(), true, None);
-    read(path, |bytes| {
+    let (mut file, mut rest, mut is_utf16) = (open(path)?, Vec::new(), None);
+    loop {
+        let start = rest.len();
+        if file.by_ref().take(CHUNK as u64).read_to_end(&mut rest).map_err(|source| unreadable(path, source))? == 0 {
+            break;
+        }
+
+        // A text in UTF-16 is decoded as a whole.
+        let bytes = &rest[start..];
         let is_utf16 =
             *is_utf16.get_or_insert(bytes.contains(&0) || bytes.starts_with(b"\xff") || bytes.starts_with(b"\xfe"));
-        fits &= rest.try_reserve(bytes.len()).is_ok();
-        if !fits {
-            return;
+        if rest.len() > HELD_MAX {
+            return Err(too_large(path, if is_utf16 { "a file that is not in UTF-8" } else { "a line" }));
         }
-        rest.extend_from_slice(bytes);
-        let after = bytes.iter().rev().position(|&byte| byte == b'\n');
-        if let Some(after) = after.filter(|_| rest.len() >= 2 * CHUNK && !is_utf16) {
-            let end = rest.len() - after;
+
+        let last_break = if is_utf16 { None } else { bytes.iter().rposition(|&byte| byte == b'\n') };
+        if let Some(end) = last_break.map(|place| start + place + 1).filter(|_| rest.len() >= 2 * CHUNK) {
             // The lossy conversion is much slower.
             match str::from_utf8(&rest[..end]) {
                 Ok(text) => take(text),
@@ -151,13 +153,8 @@ pub(crate) fn lines(path: &Path, mut take: impl FnMut(&str)) -> Result<(), Error
             }
             rest.drain(..end);
         }
-    })?;
-    if !fits {
-        return Err(Error::Malformed {
-            given: name(path),
-            reason: "the memory does not suffice for a line".to_owned(),
-        });
     }
+
     let text = raftarium_observe::decode(rest);
     take(&text.unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()));
     Ok(())
@@ -181,20 +178,21 @@ pub(crate) fn json(path: &Path) -> Result<String, Error> {
 ///
 /// # Errors
 ///
-/// If the file cannot be read.
+/// If the file cannot be read, or is too large.
 pub(crate) fn bytes(path: &Path) -> Result<Vec<u8>, Error> {
-    let mut all = Vec::new();
-    read(path, |bytes| all.extend_from_slice(bytes))?;
-    Ok(all)
+    at_most(path, HELD_MAX)?.ok_or_else(|| too_large(path, "a file"))
 }
 
-/// Passes the contents of a file to `take`, piece by piece.
-///
-/// # Errors
-///
-/// If the file cannot be read.
-pub(crate) fn read(path: &Path, take: impl FnMut(&[u8])) -> Result<(), Error> {
-    pieces(open(path)?, take).map_err(|source| unreadable(path, source))
+/// Reads a whole file. `None` if it has more than `max` bytes, of which the rest stays unread.
+fn at_most(path: &Path, max: usize) -> Result<Option<Vec<u8>>, Error> {
+    let mut bytes = Vec::new();
+    open(path)?.take(max as u64 + 1).read_to_end(&mut bytes).map_err(|source| unreadable(path, source))?;
+    Ok((bytes.len() <= max).then_some(bytes))
+}
+
+fn too_large(path: &Path, part: &str) -> Error {
+    let reason = format!("this is too large: {part} can have at most {} MB", HELD_MAX / 1_000_000);
+    Error::Malformed { given: name(path), reason }
 }
 
 fn unreadable(path: &Path, source: io::Error) -> Error {
@@ -218,16 +216,4 @@ fn open(path: &Path) -> Result<Box<dyn Read>, Error> {
     };
     let reason = format!("this file is compressed. Run `{tool} FILE | raftarium COMMAND -` instead");
     Err(Error::Malformed { given: name(path), reason })
-}
-
-fn pieces(mut from: impl Read, mut take: impl FnMut(&[u8])) -> io::Result<()> {
-    let mut bytes = vec![0; CHUNK];
-    loop {
-        match from.read(&mut bytes) {
-            Ok(0) => return Ok(()),
-            Ok(count) => take(&bytes[..count]),
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-            Err(error) => return Err(error),
-        }
-    }
 }

@@ -22,9 +22,24 @@ pub(crate) fn read(path: &Path) -> Result<Files, Error> {
     } else if path.is_dir() {
         folder(path, &mut files, &mut BTreeSet::new())?;
     } else {
-        files.read(&name(path), File::open(path).map_err(failed(path))?).map_err(refused)?;
+        let file = File::open(path).map_err(failed(path))?;
+        #[cfg(unix)]
+        refuse_device(path, &file)?;
+        files.read(&name(path), file).map_err(refused)?;
     }
     Ok(files)
+}
+
+/// A log can have any length, because it is read as a stream. But a device such as `/dev/zero` never ends.
+#[cfg(unix)]
+fn refuse_device(path: &Path, file: &File) -> Result<(), Error> {
+    use std::io::IsTerminal as _;
+    use std::os::unix::fs::FileTypeExt as _;
+
+    if file.metadata().map_err(failed(path))?.file_type().is_char_device() && !file.is_terminal() {
+        return Err(Error::Malformed { given: name(path), reason: "this is a device, and no log".to_owned() });
+    }
+    Ok(())
 }
 
 /// Reads a folder. Links can form a loop, so `seen` has the real paths so far.
