@@ -184,3 +184,22 @@ fn a_program_that_does_not_fit_is_refused() {
         assert!(ended.code == Some(2) && ended.text().contains(words), "{options}: {}", ended.text());
     }
 }
+
+#[test]
+fn the_steps_for_etcd_say_that_they_do_not_fit_k3s() {
+    for options in ["--voters a,b,c --down b,c --for etcd", "--voters a,b,c --down c --for etcd"] {
+        assert!(run(options, b"").text().contains("For k3s or RKE2, follow their manual"), "{options}");
+    }
+}
+
+#[test]
+fn no_server_of_consul_trails_a_leader_that_does_not_exist() {
+    let list = "Node ID Address State Voter RaftProtocol Commit Index Trails Leader By
+        a 11111111-1111-1111-1111-111111111111 10.0.0.1:8300 follower true 3 500 18446744073709551116 commits
+        b 22222222-2222-2222-2222-222222222222 10.0.0.2:8300 follower true 3 0 0 commits
+        c 33333333-3333-3333-3333-333333333333 10.0.0.3:8300 follower true 3 0 0 commits";
+    assert!(!report("", list).to_string().contains("lacks"));
+
+    let with_leader = list.replace("18446744073709551116", "300").replace("2:8300 follower", "2:8300 leader");
+    assert!(report("", &with_leader).to_string().contains("a lacks 300 entries"));
+}

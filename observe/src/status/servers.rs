@@ -115,12 +115,11 @@ pub(super) fn find(paste: &Paste, source: Source) -> Vec<Server> {
 }
 
 fn listed(list: &List, paste: &Paste) -> Vec<Server> {
-    let last = list.members.iter().find(|member| member.is_leader).and_then(|leader| leader.last).unwrap_or(0);
-    list.members.iter().map(|one| member(one, last, paste)).collect()
+    let leader = list.members.iter().find(|member| member.is_leader);
+    list.members.iter().map(|one| member(one, leader, paste)).collect()
 }
 
-/// `last` is the last index of the leader.
-fn member(member: &Member, last: u64, paste: &Paste) -> Server {
+fn member(member: &Member, leader: Option<&Member>, paste: &Paste) -> Server {
     let has_name = !matches!(&*member.name, "" | "(unknown)");
     let gossip = paste.gossip.iter().find(|row| row.name == member.name).map(|row| row.state);
     let state = match (member.is_healthy, gossip) {
@@ -141,7 +140,11 @@ fn member(member: &Member, last: u64, paste: &Paste) -> Server {
         state,
         ..Server::default()
     };
-    server.lack(member.last.map_or(member.lacks, |own| last.saturating_sub(own)));
+
+    // Without a leader, Consul subtracts each server's index from zero, and prints the overflow.
+    if let Some(leader) = leader {
+        server.lack(member.last.map_or(member.lacks, |own| leader.last.unwrap_or(0).saturating_sub(own)));
+    }
     server
 }
 

@@ -135,6 +135,7 @@ impl Recovery {
 const fn places_of_values(software: Software) -> &'static [&'static str] {
     match software {
         Software::Etcd => &[
+            "These steps fit a plain etcd. For k3s or RKE2, follow their manual instead",
             "Replace the words in capitals. A server's settings have its DATA_DIR (--data-dir), its PEER_URL \
              (--initial-advertise-peer-urls) and its CLIENT_URL (--advertise-client-urls). Take the CLIENT_URL of a \
              server that runs",
