@@ -92,7 +92,7 @@ impl Server {
             return Ok(());
         }
 
-        let is_worthwhile = self.node.log().bytes() >= self.snapshots.bytes / SNAPSHOT_TO_LOG_MAX;
+        let is_worthwhile = self.applied_bytes() >= self.snapshots.bytes / SNAPSHOT_TO_LOG_MAX;
         let has_limits = self.node.config().settings().snapshot_after_entries.is_some();
         if is_worthwhile == has_limits {
             return Ok(());
@@ -104,6 +104,17 @@ impl Server {
             settings.snapshot_after_bytes = limits.snapshot_after_bytes;
         };
         Ok(self.configure(now, Box::new(change))?)
+    }
+
+    /// Returns the bytes of the commands that a snapshot would replace now. It can't replace those that aren't applied yet.
+    fn applied_bytes(&self) -> u64 {
+        let log = self.node.log();
+        let waiting =
+            log.between(self.node.applied_index(), log.last().index).iter().map(|entry| match &entry.payload {
+                Payload::Command(command) => command.len() as u64,
+                Payload::NoOp | Payload::Membership(_) => 0,
+            });
+        log.bytes() - waiting.sum::<u64>()
     }
 
     /// Begins the snapshot that the node waits for, unless an upgrade or a dispute postpones it.
