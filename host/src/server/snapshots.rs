@@ -17,7 +17,7 @@ use crate::storage::backup::{Backup, Tail};
 use crate::storage::disk::Task;
 use crate::sys::File;
 
-/// During a dispute, the log may grow to this many times its usual length.
+/// During a dispute, the log may grow to this many times the size at which a snapshot is due.
 const POSTPONED: u64 = 10;
 /// The pause after a state that can't be read back.
 const PAUSE: Duration = Duration::from_secs(60);
@@ -65,6 +65,11 @@ impl Snapshots {
         Self { pace, bytes, ..Self::default() }
     }
 
+    /// Whether the pace allows a snapshot that replaces this many bytes of commands.
+    fn is_worthwhile(&self, commands: u64) -> bool {
+        self.pace == Pace::Fixed || commands >= self.bytes / SNAPSHOT_TO_LOG_MAX
+    }
+
     /// Returns the reason if snapshots pause after a failure.
     pub(super) fn failure(&self, now: Instant) -> Option<&str> {
         if now < self.not_before { self.failure.as_deref() } else { None }
@@ -92,7 +97,7 @@ impl Server {
             return Ok(());
         }
 
-        let is_worthwhile = self.applied_bytes() >= self.snapshots.bytes / SNAPSHOT_TO_LOG_MAX;
+        let is_worthwhile = self.snapshots.is_worthwhile(self.applied_bytes());
         let has_limits = self.node.config().settings().snapshot_after_entries.is_some();
         if is_worthwhile == has_limits {
             return Ok(());
@@ -122,16 +127,19 @@ impl Server {
         if !self.snapshots.is_wanted && !self.lacks_switch_snapshot() {
             return;
         }
-        let (log, settings) = (self.node.log(), self.node.config().settings());
-        let is_long = |length: u64, usual: Option<std::num::NonZeroU64>| {
-            usual.is_some_and(|usual| length / POSTPONED >= usual.get())
-        };
-        let is_long = is_long(log.after_snapshot().len() as u64, settings.snapshot_after_entries)
-            || is_long(log.bytes(), settings.snapshot_after_bytes);
         // If this state is the wrong one, the log still leads to the right one.
-        if self.shared.condition() == Condition::Serving || is_long {
+        if self.shared.condition() == Condition::Serving || self.is_overdue() {
             self.begin_snapshot();
         }
+    }
+
+    /// Whether the applied log has [`POSTPONED`] times the size at which the snapshot of this state is due.
+    fn is_overdue(&self) -> bool {
+        let entries = self.node.applied_index().0.saturating_sub(self.node.log().snapshot().index.0) / POSTPONED;
+        let (bytes, settings) = (self.applied_bytes() / POSTPONED, self.node.config().settings());
+        let has_reached_limit = settings.snapshot_after_entries.is_some_and(|limit| entries >= limit.get())
+            || settings.snapshot_after_bytes.is_some_and(|limit| bytes >= limit.get());
+        has_reached_limit && self.snapshots.is_worthwhile(bytes)
     }
 
     /// Whether a restart would still apply entries from before the last switch.

@@ -1,5 +1,7 @@
 //! Unless the program sets a limit, the work for snapshots stays proportional to what clients write.
 
+use std::sync::atomic::{AtomicU64, Ordering};
+
 use raftarium::{At, Call, Options, Raft, StateMachine};
 use raftarium_kit::{Folder, LIMIT, until, wait_for};
 use serde::{Deserialize, Serialize};
@@ -18,6 +20,8 @@ enum Command {
     Fill,
     /// Only the log gets this text.
     Touch(String),
+    /// Each server stores another text.
+    Diverge,
 }
 
 impl StateMachine for Archive {
@@ -25,8 +29,11 @@ impl StateMachine for Archive {
     type Answer = ();
 
     fn apply(&mut self, command: Command, _: At) {
-        if matches!(command, Command::Fill) {
-            self.0 = vec!["x".repeat(1 << 20); STATE_MEGABYTES];
+        static CALLS: AtomicU64 = AtomicU64::new(0);
+        match command {
+            Command::Fill => self.0 = vec!["x".repeat(1 << 20); STATE_MEGABYTES],
+            Command::Touch(_) => {}
+            Command::Diverge => self.0.push(CALLS.fetch_add(1, Ordering::Relaxed).to_string()),
         }
     }
 }
@@ -94,4 +101,34 @@ fn a_follower_gets_a_new_snapshot_while_the_log_is_small() {
     learner.rebuild().wait().expect("the leader takes a snapshot for it");
     assert!(snapshot_of(&learner) > first);
     [learner, leader].iter().for_each(|server| server.stop().wait().expect("it stops"));
+}
+
+#[test]
+fn a_dispute_postpones_the_snapshot_of_a_large_state_until_the_log_has_ten_times_its_usual_size() {
+    let folder = Folder::new("pace");
+    let lines = [1, 2].map(|id| line(&folder, id)).join("\n");
+    let servers = ["1", "2"].map(|id| {
+        raftarium::create(folder.join(id), &lines).expect("a new server");
+        options().open(folder.join(id)).expect("it starts")
+    });
+    let server = &servers[0];
+    server.apply(Command::Fill).wait().expect("an answer");
+    let first = server.snapshot().wait().expect("a snapshot");
+    server.apply(Command::Diverge).wait().expect("an answer");
+    wait_for("the dispute begins", || {
+        server.compare().wait().expect("both servers run");
+        !server.status().wait().expect("it runs").differing_members.is_empty()
+    });
+
+    // The log passes ten times the usual number of entries, and then the size at which this snapshot is due.
+    let send_quarter =
+        || server.apply(Command::Touch("x".repeat((STATE_MEGABYTES << 20) / 4))).wait().expect("an answer");
+    (0..10).for_each(|_| send_small_commands(server));
+    (0..4).for_each(|_| send_quarter());
+    let too_early = server.status().wait().expect("it runs").last;
+
+    (0..6).for_each(|_| send_quarter());
+    let second = until("a second snapshot follows", || Some(snapshot_of(server)).filter(|index| *index > first));
+    assert!(second > too_early, "the snapshot at entry {second} has not waited");
+    servers.iter().for_each(|server| server.stop().wait().expect("it stops"));
 }
