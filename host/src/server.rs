@@ -24,6 +24,7 @@ mod batcher;
 pub(crate) mod calls;
 mod check;
 pub(crate) mod condition;
+mod conflict;
 mod events;
 mod fitness;
 pub(crate) mod flight;
@@ -54,7 +55,8 @@ use std::time::Duration;
 
 use raftarium_core::sessions::SessionId;
 use raftarium_core::{
-    Body, Entry, Instant, LogIndex, Message, Node, NodeId, Outcome, Output, PersistId, Resolution, Settings, Term,
+    Body, Entry, EntryId, Instant, LogIndex, Message, Node, NodeId, Outcome, Output, PersistId, Resolution, Settings,
+    Term,
 };
 use raftarium_ops::Autopilot;
 use xxhash_rust::xxh3::xxh3_64;
@@ -100,7 +102,7 @@ use crate::storage::disk::{self, Report, Task};
 use crate::storage::log_file::Corrupt;
 use crate::storage::progress::Progress;
 use crate::storage::skips::{entry_in, line, skipped};
-use crate::storage::{FAILED, SKIP_REQUEST, Storage, Update};
+use crate::storage::{CONFLICT, FAILED, SKIP_REQUEST, Storage, Update};
 use crate::sys::channel::{self, Receiver, Sender};
 use crate::sys::{self, Locked, Thread, system};
 use crate::watch::{Feed, Watchers};
@@ -218,6 +220,8 @@ pub(crate) struct Server {
     call_timeout: Duration,
     stop_timeout: Duration,
     is_removed: bool,
+    /// Whether a leader has contradicted a committed entry, so that this server takes no part in Raft.
+    has_conflict: bool,
     has_lost_applier: bool,
     stop: Option<Stop>,
 }
@@ -268,6 +272,7 @@ impl Server {
             service,
             state,
             last: node.applied_index(),
+            last_entry: EntryId::ZERO,
             last_at_start: node.log().last().index,
             progress: Arc::clone(&progress),
             halted: None,
@@ -281,7 +286,9 @@ impl Server {
             folder: storage.folder().into(),
         };
 
-        if let Some(halt) = audit.noted.clone().map(Halt::Differs).or(damage.map(Halt::Damaged)) {
+        let conflict = entry_in(&storage.folder().join(CONFLICT))?;
+        let halt = conflict.map(Halt::Conflict).or_else(|| audit.noted.clone().map(Halt::Differs));
+        if let Some(halt) = halt.or(damage.map(Halt::Damaged)) {
             machine.halt(halt);
         }
 
@@ -335,6 +342,7 @@ impl Server {
             call_timeout: parts.call_timeout,
             stop_timeout: parts.stop_timeout,
             is_removed: false,
+            has_conflict: conflict.is_some(),
             has_lost_applier: false,
             stop: None,
         };
@@ -426,6 +434,7 @@ impl Server {
         let mut has_new_members = false;
         while let Some(output) = self.node.poll() {
             match output {
+                Output::Send { .. } if self.has_conflict => {}
                 Output::Send { message, after: None } => self.links.send(message),
                 Output::Send { message, after: Some(write) } => self.held.add(write, message),
                 Output::Persist { id, write } => {
@@ -615,14 +624,13 @@ impl Server {
     fn take(&mut self, input: Input) -> Result<()> {
         let now = self.clock.now();
         match input {
+            // The other servers have another history.
+            Input::Peer(_) | Input::Removed(_) | Input::Sealed(..) | Input::Skips(_) | Input::Digests(..)
+                if self.has_conflict => {}
             // The follower repeats its request, also to the next leader.
             Input::Peer(Message { body: Body::SnapshotRequest { .. }, .. })
                 if !matches!(self.shared.condition(), Condition::Serving | Condition::Upgrading) => {}
-            Input::Peer(message) => {
-                if let Err(rejection) = self.node.receive(now, message) {
-                    tracing::warn!("{}: a message was rejected: {rejection}", self.node.id());
-                }
-            }
+            Input::Peer(message) => self.receive(now, message),
             Input::Removed(message) => self.tell_removed(&message),
             Input::Sealed(memberships, is_from_member) => {
                 self.open_sealed(memberships.clone());

@@ -37,6 +37,7 @@ use crate::sys::{self, File, files, system};
 pub(crate) mod background;
 pub(crate) mod backup;
 pub(crate) mod disk;
+mod last_applied;
 pub(crate) mod log_file;
 #[cfg(test)]
 mod power_cuts;
@@ -56,6 +57,10 @@ pub(crate) const FAILED: &str = "failed";
 pub(crate) const SKIP_REQUEST: &str = "skip-request";
 /// The name of the file with the last entry that the state machine has applied with success.
 const PROGRESS: &str = "applied";
+/// The name of the file with the last entry that is proved to be applied.
+const LAST_APPLIED: &str = "last-applied";
+/// The name of the file with the entry at which a leader has contradicted this server. It is empty after a recovery.
+pub(crate) const CONFLICT: &str = "conflict";
 /// The name of the file that isn't empty while the state is an unconfirmed copy of a leader's.
 pub(crate) const COPIED: &str = "copied";
 /// The name of the file with the entries that the cluster has skipped.
@@ -153,7 +158,7 @@ impl Storage {
         // These files may have filled the disk.
         remove_where(dir, None, |name| ["incoming", spool::NAME].contains(&name) || is_incomplete(name))?;
         // A crash between the two files must not make this one look old.
-        let progress = Progress::start(dir, boot, &state);
+        let progress = Progress::start(dir, boot, &mut state);
         let log = start_log(dir, id, boot, &state);
         let (snapshot, machine) = match reading.join().ok_or(
             "`migrate` or `Deserialize` has panicked at the snapshot. Start the earlier program, or a corrected one",

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use raftarium_core::{Entry, Instant, LogIndex};
+use raftarium_core::{Entry, EntryId, Instant, LogIndex};
 
 use super::audit::{self, Hashed};
 use super::awaiting_apply::{AwaitingApply, Ticket, Waiting};
@@ -71,6 +71,8 @@ pub(super) struct Applier {
     pub(super) service: Service,
     pub(super) state: Box<dyn AnyState>,
     pub(super) last: LogIndex,
+    /// The last entry that this process has applied. Unlike `last`, it never comes from a snapshot.
+    pub(super) last_entry: EntryId,
     /// The last entry in the log at the start. An earlier process may have ended in one of these entries.
     pub(super) last_at_start: LogIndex,
     pub(super) progress: Arc<Progress>,
@@ -201,6 +203,9 @@ impl Applier {
 
             let is_mark = matches!(step, Some(Step::Mark));
             let outcome = step.and_then(|step| self.finish(index, step));
+            if outcome.is_some() {
+                self.last_entry = entry.id;
+            }
             outcomes.extend(waiters.next_if(|(awaited, _)| *awaited == index).map(|(_, waiter)| (waiter, outcome)));
 
             // No other server still has the hashes of old entries.
@@ -303,6 +308,7 @@ impl Applier {
 
     /// Notes the progress, and only then answers.
     fn answer_all(&self, outcomes: &mut Vec<(Waiter, Outcome)>) -> Result<(), Box<Input>> {
+        self.progress.prove(self.last_entry).map_err(disk_failure)?;
         self.succeed(self.last)?;
         let replies = Vec::from_iter(outcomes.drain(..).filter_map(|(waiter, outcome)| self.answer(waiter, outcome)));
         self.replies.send(replies);

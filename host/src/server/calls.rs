@@ -256,6 +256,7 @@ impl Server {
     /// Begins a call, as soon as the version that it needs is in force.
     pub(super) fn begin_call(&mut self, call: NewCall, needs: u32) {
         match call {
+            call if self.has_conflict => call.fail(Error::Stopped(self.shared.condition().to_string().into())),
             call if needs > self.shared.version() => self.calls.early.push((call, needs)),
             NewCall::Command(command) => self.command(command),
             NewCall::Request(request, server, until, callback) => {

@@ -8,7 +8,7 @@
 //! | halted | no | no | no | no |
 //! | rebuilding | no | no | no | no |
 //!
-//! In each state, the server votes and stores the log.
+//! In each state, the server votes and stores the log, unless it has halted for a [conflict](super::conflict).
 
 use std::fmt;
 
@@ -41,6 +41,8 @@ pub(crate) enum Halt {
     Unreadable(String),
     /// The server has a right state, and waits for the cluster's decision on skipping this entry.
     AwaitsSkip(LogIndex),
+    /// A leader has committed another history, which differs at this entry or before it.
+    Conflict(LogIndex),
 }
 
 #[derive(Clone, Debug)]
@@ -59,6 +61,11 @@ impl Condition {
     /// Returns the next state. `usual` is the state without any trouble: serving or upgrading.
     pub(super) fn after(self, event: Event, usual: Self) -> Self {
         match (self, event) {
+            // The remedies of all other halts would overwrite the entries that only this server has.
+            (Self::Halted(conflict @ Halt::Conflict(_)), _) | (_, Event::Halted(conflict @ Halt::Conflict(_))) => {
+                Self::Halted(conflict)
+            }
+
             (_, Event::SnapshotInstalled)
             | (Self::Upgrading, Event::VersionSwitched)
             | (Self::Disputed(_), Event::DisputeSettled)
@@ -129,6 +136,14 @@ impl fmt::Display for Halt {
             ),
             Self::Damaged(damage) => write!(f, "it waits for a snapshot of the leader. {damage}"),
             Self::Unreadable(why) => f.write_str(why),
+            Self::Conflict(entry) => write!(
+                f,
+                "a leader's log contradicts its committed entries at entry {entry} or earlier. A majority has lost answered \
+                 commands, for example through an old copy of a folder, and this server may have their last copy. Stop it, and \
+                 copy its folder. To save these commands, take a backup on another server, stop all servers, run `recover FOLDER` \
+                 here, start this server, and `add` new servers. The commands that only the others have are then only in that \
+                 backup. To continue with the data of the others instead, `replace` this server"
+            ),
             Self::AwaitsSkip(entry) => write!(
                 f,
                 "it waits until all members agree to skip entry {entry}. Start each of them. If one fails at this entry, run \
@@ -192,6 +207,14 @@ mod tests {
                 assert!(!matches!(event, Event::Halted(_) | Event::SnapshotRequested) || !after.applies());
                 assert!(before.applies() || !matches!(after, Condition::Disputed(_)), "{before:?} has no opinion");
                 reached.extend((!reached.contains(&after)).then_some(after));
+            }
+            let conflict = Halt::Conflict(LogIndex(7));
+            let halted = before.after(Event::Halted(conflict.clone()), Condition::Serving);
+            for event in &events {
+                assert_eq!(
+                    halted.clone().after(event.clone(), Condition::Serving),
+                    Condition::Halted(conflict.clone())
+                );
             }
             next += 1;
         }

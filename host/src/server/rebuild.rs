@@ -51,6 +51,9 @@ enum Readiness {
 
 impl Server {
     pub(super) fn want_rebuild(&mut self, call: RebuildCall) {
+        if self.has_conflict {
+            return drop(call.answer.send(Err(Error::Refused(self.shared.condition().to_string().into()))));
+        }
         self.rebuilds.calls.push(call);
         self.advance_rebuild(self.clock.now());
     }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use raftarium_core::{Body, EntryId, Header, LogIndex, Membership, Message, NodeId};
+use raftarium_core::{Body, EntryId, Header, LogIndex, Membership, Message, NodeId, Payload};
 use serde::{Deserialize, Serialize};
 
 use super::Server;
@@ -94,7 +94,18 @@ impl Server {
         self.links.carry(self.roster.memberships.values().cloned().collect());
         // A crash can come between the two files.
         self.open_sealed(vec![]);
+        // An earlier process has sealed the members in the snapshot, when it still knew their entry.
+        if self.last_committed_change().is_none() {
+            self.roster.written = self.node.membership_at(self.node.hard_state().commit).map(List::of);
+        }
         self.review_members();
+    }
+
+    /// Returns the last committed entry with a membership, if the log still has one.
+    fn last_committed_change(&self) -> Option<LogIndex> {
+        let committed = self.node.log().between(self.node.log().base().index, self.node.hard_state().commit);
+        let change = committed.iter().rev().find(|entry| matches!(entry.payload, Payload::Membership(_)));
+        change.map(|entry| entry.id.index)
     }
 
     fn meet(&self, list: &List) {
@@ -123,7 +134,9 @@ impl Server {
             self.adopt(list, commit);
         }
         if is_current && committed.members.contains(&id) && self.roster.written.as_ref() != Some(&committed) {
-            self.seal_membership(&committed, commit);
+            // The receiver follows no change in its log before this index. A later index than necessary would therefore block
+            // the changes of a majority that has lost entries.
+            self.seal_membership(&committed, self.last_committed_change().unwrap_or(commit));
             self.roster.written = Some(committed);
         }
     }

@@ -8,8 +8,9 @@ use std::io;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-use raftarium_core::{Boot, DurableState, LogIndex};
+use raftarium_core::{Boot, DurableState, EntryId, LogIndex};
 
+use super::last_applied::LastApplied;
 use super::{FAILED, PROGRESS, SKIP_REQUEST, skips, snapshot_file};
 use crate::error::Result;
 use crate::sys::{File, files};
@@ -18,7 +19,7 @@ use crate::sys::{File, files};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Record {
     /// The start that has written it. Earlier releases don't update the file.
-    boot: Boot,
+    pub(super) boot: Boot,
     /// All entries up to this one were skipped, or applied with success. None of them can be skipped any more.
     pub(crate) succeeded: LogIndex,
     /// The entry in `apply`, or zero. It names the cause if a panic aborts the process.
@@ -40,18 +41,21 @@ impl Record {
     }
 }
 
-/// The open file. Only the thread of the state machine writes it.
+/// The open files `applied` and `last-applied`. Only the thread of the state machine writes them.
 pub(crate) struct Progress {
     file: Box<dyn File>,
     boot: Boot,
     succeeded: AtomicU64,
+    last_applied: LastApplied,
     is_synced: AtomicBool,
 }
 
 impl Progress {
-    /// Writes the file for the start `boot`.
-    pub(super) fn start(folder: &Path, boot: Boot, log: &DurableState) -> Result<Self> {
-        let record = match Record::read(folder)?.filter(|record| record.boot.0 >= boot.0 - 1) {
+    /// Writes the files for the start `boot`, and raises the commit index of `log` as far as they prove it.
+    pub(super) fn start(folder: &Path, boot: Boot, log: &mut DurableState) -> Result<Self> {
+        let earlier = Record::read(folder)?;
+        let last_applied = LastApplied::start(folder, boot, earlier, log)?;
+        let record = match earlier.filter(|record| record.boot.0 >= boot.0 - 1) {
             Some(record) => Record { boot, succeeded: record.succeeded.max(log.base.index), ..record },
             None => Record { boot, succeeded: Self::upper_bound(folder, log)?, attempted: LogIndex::ZERO },
         };
@@ -67,7 +71,7 @@ impl Progress {
         let path = folder.join(PROGRESS);
         let file = files::replace(&path, files::ALL, &record.bytes())
             .map_err(|error| format!("{}: {error}", path.display()))?;
-        Ok(Self { file, boot, succeeded: record.succeeded.0.into(), is_synced: true.into() })
+        Ok(Self { file, boot, succeeded: record.succeeded.0.into(), last_applied, is_synced: true.into() })
     }
 
     /// Returns the last entry that a server without this file can have applied.
@@ -86,6 +90,14 @@ impl Progress {
         if self.succeeded.fetch_max(last.0, Ordering::SeqCst) < last.0 { self.attempt(LogIndex::ZERO) } else { Ok(()) }
     }
 
+    /// Notes that this server's own state machine has applied this entry of its log.
+    pub(crate) fn prove(&self, last: EntryId) -> io::Result<()> {
+        if self.last_applied.note(last)? {
+            self.is_synced.store(false, Ordering::SeqCst);
+        }
+        Ok(())
+    }
+
     /// Notes that `apply` gets this entry.
     pub(crate) fn attempt(&self, attempted: LogIndex) -> io::Result<()> {
         self.file.write_at(0, &Record { boot: self.boot, succeeded: self.succeeded(), attempted }.bytes())?;
@@ -96,7 +108,7 @@ impl Progress {
     pub(crate) fn sync(&self) {
         if !self.is_synced.swap(true, Ordering::SeqCst) {
             // A disk that fails ends the server at the next write of the log.
-            let _ = self.file.sync();
+            let _ = (self.file.sync(), self.last_applied.file.sync());
         }
     }
 }

@@ -59,7 +59,10 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     let (_, found, _) = Storage::open(&dir, None, background, State::<Pairs>::decode).expect("both logs");
     assert_eq!(found, whole);
     let names = fs::read_dir(&dir).expect("our folder").map(|file| file.expect("a file").file_name());
-    assert_eq!(names.collect::<std::collections::BTreeSet<_>>(), [PROGRESS, "lock", "log"].map(Into::into).into());
+    assert_eq!(
+        names.collect::<std::collections::BTreeSet<_>>(),
+        [PROGRESS, LAST_APPLIED, "lock", "log"].map(Into::into).into()
+    );
 }
 
 #[test]
@@ -75,7 +78,10 @@ fn a_start_on_a_full_disk_names_the_missing_space_and_keeps_the_log() {
             Storage::open(dir, None, background.clone(), State::<Pairs>::decode).map(|(_, found, _)| found)
         };
         let refusal = open_with(100).expect_err("the disk is full").to_string();
-        assert_eq!(files::list(dir).expect("a folder"), [PROGRESS, "lock", "log"].map(|name| dir.join(name)));
+        assert_eq!(
+            files::list(dir).expect("a folder"),
+            [PROGRESS, LAST_APPLIED, "lock", "log"].map(|name| dir.join(name))
+        );
         let needed = refusal.split(' ').find_map(|word| word.parse::<usize>().ok()).expect("a number");
         assert_eq!(open_with(needed << 10).expect("this is enough"), state, "{refusal}");
     };

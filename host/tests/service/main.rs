@@ -1,6 +1,7 @@
 //! Clusters in one process, used as a service uses them.
 
 mod backups;
+mod conflicts;
 mod halted;
 #[path = "../limits.rs"]
 mod limits;
