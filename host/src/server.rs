@@ -29,6 +29,7 @@ mod events;
 mod fitness;
 pub(crate) mod flight;
 mod held;
+mod lost_data;
 mod members;
 pub(crate) mod notices;
 mod problems;
@@ -48,7 +49,7 @@ mod switch;
 mod upkeep;
 mod vetting;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -213,6 +214,8 @@ pub(crate) struct Server {
     rebuilds: Rebuilds,
     stall: Stall,
     symptoms: Symptoms,
+    /// The members in the file `lost-data`.
+    lost_data: BTreeSet<NodeId>,
     switch: Switch,
     vetting: Vetting,
     maintenance_at: Instant,
@@ -264,6 +267,7 @@ impl Server {
         let replies = Arc::new(Replies::new(service, Arc::clone(&links), Arc::clone(&shared)));
         shared.note(&*state, node.applied_index());
         let (folder, progress) = (storage.folder(), storage.progress());
+        let lost_data = lost_data::read(folder)?;
         let skips = Skips::new(skipped(folder)?, entry_in(&folder.join(SKIP_REQUEST))?, progress.succeeded());
         shared.succeeded.store(progress.succeeded().0, Ordering::SeqCst);
         let snapshots = Snapshots::new(parts.snapshot_pace, storage.snapshot_bytes());
@@ -336,6 +340,7 @@ impl Server {
             rebuilds: Rebuilds::default(),
             stall: Stall::default(),
             symptoms: Symptoms::default(),
+            lost_data,
             switch: Switch::default(),
             vetting: Vetting::new(),
             maintenance_at: Instant::ZERO,
@@ -404,6 +409,7 @@ impl Server {
         self.review_condition();
         self.review_fitness(now);
         self.review_symptoms(now);
+        self.review_lost_data();
         self.review_switch_term();
         self.advance_switch(now);
         self.shared.snapshots_fail.store(self.snapshots.failure.is_some(), Ordering::Relaxed);

@@ -61,6 +61,8 @@ const PROGRESS: &str = "applied";
 const LAST_APPLIED: &str = "last-applied";
 /// The name of the file with the entry at which a leader has contradicted this server. It is empty after a recovery.
 pub(crate) const CONFLICT: &str = "conflict";
+/// The name of the file with the members that have lost data.
+pub(crate) const LOST_DATA: &str = "lost-data";
 /// The name of the file that isn't empty while the state is an unconfirmed copy of a leader's.
 pub(crate) const COPIED: &str = "copied";
 /// The name of the file with the entries that the cluster has skipped.

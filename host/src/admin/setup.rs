@@ -21,7 +21,9 @@ use crate::state::control::Control;
 use crate::status::Status;
 use crate::storage::background::Background;
 use crate::storage::progress::Record;
-use crate::storage::{self, CONFLICT, FAILED, LETTERS, SERVERS, SKIP_REQUEST, SKIPPED, Storage, skips, snapshot_file};
+use crate::storage::{
+    self, CONFLICT, FAILED, LETTERS, LOST_DATA, SERVERS, SKIP_REQUEST, SKIPPED, Storage, skips, snapshot_file,
+};
 use crate::sys::files;
 use crate::sys::{self, system};
 
@@ -180,8 +182,8 @@ pub(crate) fn recover_with(service: Service, folder: &Path, secure: &dyn Fn(Iden
     }
     storage.start(&state)?;
     // From now on, the history of this server is the right one.
-    if system().exists(&folder.join(CONFLICT)) {
-        storage.keep_file(CONFLICT, &[])?;
+    for name in [CONFLICT, LOST_DATA].into_iter().filter(|name| system().exists(&folder.join(name))) {
+        storage.keep_file(name, &[])?;
     }
     Ok(format!("{id} keeps all entries up to {last}. If the lost servers committed entries after it, those are gone"))
 }

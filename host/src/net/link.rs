@@ -106,6 +106,8 @@ pub(crate) struct About {
     /// Whether its release has the hash without the kept answers.
     pub(crate) is_at_least_0_1_6: bool,
     pub(crate) check: Check,
+    /// The first member that is known to have lost data.
+    pub(crate) lost_data: Option<NodeId>,
 }
 
 /// A server's last check before a switch. `at` is the mark at which the check began.
@@ -124,9 +126,9 @@ pub(crate) enum Check {
     },
 }
 
-/// Reads a receipt. That of an earlier program lacks up to thirteen fields.
+/// Reads a receipt. That of an earlier program lacks the last fields, each of which reads one zero byte.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    decode(&[frame, &[0; 13]].concat())
+    decode(&[frame, &[0; size_of::<About>()]].concat())
 }
 
 /// The sender's end.

@@ -83,6 +83,7 @@ impl Server {
                 self.symptoms.followers.clear();
                 self.review_symptoms(self.clock.now());
             }
+            Event::PeerLostData { .. } => self.review_lost_data(),
             Event::MembershipChanged { .. } => self.review_symptoms(self.clock.now()),
             _ => {}
         }
@@ -127,6 +128,7 @@ impl Server {
         let mut problems = Vec::from_iter(own.into_iter().flatten());
         problems.extend(self.node.followers().iter().filter_map(|progress| self.replication_problem(progress, now)));
         for member in self.node.membership().all() {
+            problems.extend(self.loss_problem(member));
             problems.extend(self.halt_problem(member));
             problems.extend(self.data_problem(member));
         }
@@ -247,12 +249,9 @@ impl Server {
     /// Returns the reason for which a follower doesn't store this leader's entries.
     fn replication_problem(&self, progress: &Progress, now: Instant) -> Option<Problem> {
         let id = progress.id();
+        // The loss is a problem of its own.
         if progress.has_lost_data() {
-            let text = format!(
-                "{id} has lost entries that it had acknowledged, for example because it was started from an older copy of its \
-                 folder. Run `replace` with a server that has a new number"
-            );
-            return Some(Problem::new(ProblemKind::LostData, id, text));
+            return None;
         }
 
         let silence = self.silence(progress, now);
@@ -271,6 +270,18 @@ impl Server {
              and the leader's log"
         );
         Some(Problem::new(ProblemKind::Behind, id, text))
+    }
+
+    fn loss_problem(&self, id: NodeId) -> Option<Problem> {
+        if !self.has_lost_data(id) {
+            return None;
+        }
+
+        let text = format!(
+            "{id} has lost entries that it had acknowledged, for example because it was started from an older copy of its \
+             folder. Run `replace` with a server that has a new number"
+        );
+        Some(Problem::new(ProblemKind::LostData, id, text))
     }
 
     fn halt_problem(&self, other: NodeId) -> Option<Problem> {

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicBool, AtomicU32, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use raftarium_core::{Instant, LogIndex};
+use raftarium_core::{Instant, LogIndex, NodeId};
 
 use super::audit::HashBudget;
 use super::check::OwnCheck;
@@ -35,6 +35,8 @@ pub(crate) struct Shared {
     pub(super) succeeded: AtomicU64,
     pub(super) last_skip: AtomicU64,
     pub(super) skip_request: AtomicU64,
+    /// The first member that has lost data.
+    pub(super) lost_data: Mutex<Option<NodeId>>,
     /// The hash of the state at the last mark.
     pub(crate) marked: Mutex<Option<(LogIndex, u64)>>,
     /// The current step of a change of the members, or why it has to wait.
@@ -103,6 +105,7 @@ impl Shared {
             is_at_least_0_1_6: true,
             // A check begins before its mark counts as applied. In this order, a running check never looks like a missed one.
             check: self.own_check.locked().check,
+            lost_data: *self.lost_data.locked(),
         }
     }
 

@@ -46,9 +46,9 @@ fn a_dead_former_leader_is_silent_until_it_returns() {
     });
 }
 
-/// Starts a follower from a copy of its folder that lacks an acknowledged entry. Returns the follower's number and the leader's
-/// status, or `None` if an election intervenes. A new leader doesn't know what the follower has acknowledged.
-fn roll_back_follower() -> Option<(u64, Status)> {
+/// Starts a follower from a copy of its folder that lacks an acknowledged entry. Returns the cluster, the follower's number and
+/// the leader's status, or `None` if an election intervenes. A new leader doesn't know what the follower has acknowledged.
+fn roll_back_follower() -> Option<(Cluster, u64, Status)> {
     let mut cluster = Cluster::start();
     let place = cluster.leader();
     let leader = cluster.servers[place].clone();
@@ -69,14 +69,26 @@ fn roll_back_follower() -> Option<(u64, Status)> {
     let status = until("the leader reports the loss", || {
         Some(status(&leader)).filter(|status| status.term != term || reports(status, "lost_data", id))
     });
-    (status.term == term).then_some((id, status))
+    (status.term == term).then_some((cluster, id, status))
 }
 
 #[test]
 fn a_follower_from_an_older_copy_has_lost_data() {
-    let (id, status) = until("a leader stays in office", roll_back_follower);
+    let (_, id, status) = until("a leader stays in office", roll_back_follower);
 
     assert!(!row(&status, id).contains("up to date"), "{status}");
     let problem = status.problems.iter().find(|problem| problem.kind == "lost_data").expect("it is reported");
     assert!(status.to_string().contains(&problem.text), "{status}");
+}
+
+#[test]
+fn lost_data_outlasts_its_leader_and_restarts() {
+    let (mut cluster, id, leader) = until("a leader stays in office", roll_back_follower);
+    wait_for("all servers know of the loss", || cluster.servers.iter().all(|it| reports(&status(it), "lost_data", id)));
+    cluster.stop();
+
+    let healthy = (1..=3).find(|other| ![id, leader.id].contains(other)).expect("a third server");
+    let folders = [cluster.server(healthy), cluster.folder.join("older")];
+    cluster.servers.extend(folders.map(|folder| options().open(folder).expect("it starts")));
+    assert!(reports(&status(&cluster.servers[cluster.leader()]), "lost_data", id));
 }
