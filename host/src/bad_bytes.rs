@@ -82,7 +82,7 @@ fn at_index(index: u64) -> EntryId {
 
 /// Applies entries, and returns the encoded state.
 fn applied(mut state: State<Pairs>, entries: &[Entry], encoding: Encoding) -> Vec<u8> {
-    entries.iter().for_each(|entry| drop(state.apply(entry, None, Source::SameVersion)));
+    entries.iter().for_each(|entry| drop(state.apply(entry, None)));
     state.encode(encoding).expect("each state has an encoding")
 }
 

@@ -17,6 +17,7 @@
 //! | `tokens`, `writer`, `input`, `reader` | the named format, and its connection to `serde` |
 //! | `named` | reads a value in that format |
 //! | `comparison`, `doubts`, `place` | find a value that another version's type has lost, and say where it is |
+//! | `lost_names` | finds a field or a variant that a type has lost under the same version |
 //! | `compact` | reads CBOR and `postcard` |
 //! | `digest`, `outline`, `field_sums` | decide whether two values are equal, and describe their difference |
 
@@ -26,6 +27,7 @@ pub(crate) mod digest;
 mod doubts;
 pub(crate) mod field_sums;
 mod input;
+mod lost_names;
 pub(crate) mod named;
 pub(crate) mod outline;
 mod place;
@@ -40,7 +42,7 @@ use std::io::Write;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use self::digest::{Digest, Form};
+use self::digest::{Digest, Form, unordered_hash};
 pub(crate) use self::doubts::Doubts;
 use self::field_sums::{FieldSums, comes_back_changed};
 use self::outline::Outline;
@@ -100,24 +102,20 @@ impl Oldest {
 /// The program that has written a value, which decides how carefully the value is read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
-    /// This program has read the value back before it stored it, so the value is only decoded.
-    Admitted,
-    /// A program with the same version. The value is compared, because somebody may have changed a type without raising the version.
+    /// A program with the same version. A value may come back in another form, such as a local time in another zone. But no field
+    /// or variant may be lost, as happens if somebody changes a type without raising the version.
     SameVersion,
     /// A program that may have another version. The value is matched only by its names, and compared.
     OtherVersion,
-    /// A program with the same version, which may have stored the value without comparing it. The value may come back changed,
-    /// but no field may be lost as a whole.
-    Uncompared,
 }
 
 impl Source {
     /// Says what to do if this program can't read a value from this source.
     pub(crate) const fn advice(self) -> &'static str {
         match self {
-            Self::Admitted | Self::SameVersion | Self::Uncompared => {
-                "If the value comes from a program with other types, use that program, because each change of a type needs a new \
-                 `VERSION`. If the program is the same, a type depends on the machine. A local time needs the same `TZ` everywhere"
+            Self::SameVersion => {
+                "Use a program with the types that have written the value. Each change of a type needs a new `VERSION`, and `needs` \
+                 must hold back the commands that the earlier version can't read"
             }
             Self::OtherVersion => {
                 "The data of another version is matched by name, so read each struct by its fields, and keep a stored name with \
@@ -204,9 +202,16 @@ impl Encoding {
             return named::take(bytes, source);
         }
 
+        let all = *bytes;
         let (value, doubts) = self.take_stand_in(bytes)?;
-        if source != Source::Admitted {
-            doubts.warn();
+
+        // A type may always write a field that it doesn't read. It then writes the stored bytes again, in the order of its maps.
+        if doubts.has_unknown_name() {
+            let mut written = vec![];
+            _ = self.put(&value, &mut written);
+            if unordered_hash(&written) != unordered_hash(&all[..all.len() - bytes.len()]) {
+                doubts.warn();
+            }
         }
         Ok(value)
     }
@@ -259,7 +264,7 @@ fn encode_checked<T: Serialize + DeserializeOwned>(
         encoding.put(&Readable(value), &mut bytes)?;
     }
 
-    let read: T = decode(&bytes, Source::Admitted)?;
+    let read: T = decode(&bytes, Source::SameVersion)?;
     if encoding.fingerprint(value)?.matches(&read) {
         return Ok(bytes);
     }

@@ -98,8 +98,8 @@ impl<M: StateMachine> State<M> {
     }
 
     /// Applies an entry. The result depends only on the entry and the state, so it is the same on all servers. With `skip`, the
-    /// operator has told all of them to refuse it. `source` says how to read a command of this program's version.
-    pub(crate) fn apply(&mut self, entry: &Entry, skip: Option<Skip>, source: Source) -> Step {
+    /// operator has told all of them to refuse it.
+    pub(crate) fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step {
         let Payload::Command(bytes) = &entry.payload else { return Step::Applied(Ok(Applied::Done)) };
         let envelope = match Envelope::decode(bytes.clone()) {
             Ok(envelope) => envelope,
@@ -117,7 +117,7 @@ impl<M: StateMachine> State<M> {
         }
 
         // Until the switch to this version, the earlier program also sends commands.
-        let source = if self.era.version < M::VERSION { Source::OtherVersion } else { source };
+        let source = if self.era.version < M::VERSION { Source::OtherVersion } else { Source::SameVersion };
         let mut limits = *self.sessions.limits();
         let applied: Applied = match self.sessions.apply(LogIndex(at.index), &envelope) {
             Ok(Verdict::Fresh(unanswered)) => match encoding::decode(unanswered.command(), source) {
@@ -215,11 +215,7 @@ mod tests {
                 let (mut state, session) = (State::<Pairs>::default(), SessionId(LogIndex(1)));
                 let mut apply = |index, request, skip| {
                     let payload = Payload::Command(Envelope::from(request).encode().into());
-                    let step = state.apply(
-                        &Entry { id: EntryId::new(LogIndex(index), Term(1)), payload },
-                        skip,
-                        Source::Admitted,
-                    );
+                    let step = state.apply(&Entry { id: EntryId::new(LogIndex(index), Term(1)), payload }, skip);
                     matches!(step, Step::Applied(Ok(_)))
                 };
                 let (sequence, answered_below, command) = (Sequence(1), Sequence(1), command.into());
@@ -241,7 +237,7 @@ mod tests {
         for (index, request) in (1..).zip([Request::Open, command(1), command(2), command(3), command(2)]) {
             let payload = Payload::Command(Envelope::from(request).encode().into());
             let entry = Entry { id: EntryId::new(LogIndex(index), Term(1)), payload };
-            state.apply(&entry, (index == 3).then_some(Skip::Agreed), Source::Admitted);
+            state.apply(&entry, (index == 3).then_some(Skip::Agreed));
         }
         assert_eq!(Vec::from_iter(state.machine.0.keys()), ["1", "3"]);
     }

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use raftarium_core::sessions::Envelope;
 use raftarium_core::{Entry, EntryId, LogIndex, Payload, Term};
 
-use crate::encoding::Source;
 use crate::error::catch_panic;
 use crate::server::service::Service;
 use crate::state::any::AnyState;
@@ -64,7 +63,7 @@ impl Restored {
         for entry in &self.entries {
             let index = entry.id.index;
             let skip = self.skipped.get(&index).copied();
-            let step = catch_panic(|| state.apply(entry, skip, Source::SameVersion))
+            let step = catch_panic(|| state.apply(entry, skip))
                 .map_err(|why| format!("the state machine panics at its entry {index}: {why}"))?;
 
             match step {

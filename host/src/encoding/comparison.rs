@@ -14,45 +14,21 @@ use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::digest::{fold, unordered_hash};
 use super::place::Place;
-use super::tokens::{Lexer, Token};
+use super::tokens::{Lexer, Splitter, Token};
 use super::writer::{Dialect, Writable, Writer};
 
 /// The sum of the hashes of the values on each path.
 type Sums = BTreeMap<u64, u64>;
 
-/// The losses that a comparison looks for.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Loss {
-    /// Any stored value that doesn't come back.
-    OfValue,
-    /// Only a field that the type doesn't write at all, as after its renaming.
-    OfField,
-}
-
 /// Fails with the first stored value that `value` has lost. `undeclared` has the numbers of the stored names that were read
 /// without a type that declares them.
-pub(super) fn compare(
-    stored: &[u8],
-    undeclared: &BTreeSet<usize>,
-    value: &dyn Writable,
-    loss: Loss,
-) -> Result<(), String> {
-    let mut rest = Expected(stored);
-    if value.write_with(Writer::new(&mut rest, Dialect::Named)).is_ok() && rest.0.is_empty() {
+pub(super) fn compare(stored: &[u8], undeclared: &BTreeSet<usize>, value: &dyn Writable) -> Result<(), String> {
+    if is_written_as(stored, value) {
         return Ok(());
     }
 
-    let (mut before, mut after) = (Sums::new(), Sums::new());
-    let mut flat_names = BTreeSet::new();
-    walk_tokens(stored, None, |leaf| {
-        leaf.add_to(&mut before);
-        flat_names.extend(leaf.is_flat_name.then_some(leaf.path));
-    })?;
-    walk_value(value, |leaf| leaf.add_to(&mut after))?;
+    let (mut before, after) = sums(stored, value)?;
     before.retain(|path, sum| *sum != after.get(path).copied().unwrap_or(0));
-    if loss == Loss::OfField {
-        before.retain(|path, _| !after.contains_key(path) || flat_names.contains(path));
-    }
     if before.is_empty() {
         return Ok(());
     }
@@ -65,9 +41,32 @@ pub(super) fn compare(
     }
 }
 
+/// Returns the number of paths on which `value` writes other values than `stored` has.
+pub(super) fn distance(stored: &[u8], value: &dyn Writable) -> Result<usize, String> {
+    if is_written_as(stored, value) {
+        return Ok(0);
+    }
+
+    let (mut differences, after) = sums(stored, value)?;
+    after.into_iter().for_each(|(path, sum)| *differences.entry(path).or_default() ^= sum);
+    Ok(differences.values().filter(|difference| **difference != 0).count())
+}
+
+pub(super) fn is_written_as(stored: &[u8], value: &dyn Writable) -> bool {
+    let mut rest = Expected(stored);
+    value.write_with(Writer::new(&mut rest, Dialect::Named)).is_ok() && rest.0.is_empty()
+}
+
+fn sums(stored: &[u8], value: &dyn Writable) -> Result<(Sums, Sums), String> {
+    let (mut before, mut after) = (Sums::new(), Sums::new());
+    walk_tokens(stored, None, |leaf| leaf.add_to(&mut before))?;
+    walk_value(value, |leaf| leaf.add_to(&mut after))?;
+    Ok((before, after))
+}
+
 /// Names a lost value, and what `value` has in its place. For example, a local time comes back in the zone of this machine.
 fn describe_loss(lost: &Place, value: &dyn Writable) -> String {
-    let loss = format!("{} loses its value `{}`", lost.subject(), lost.value);
+    let loss = lost.loss();
 
     // If the writing fails, the tokens before the failure can still have the place.
     let mut written = vec![];
@@ -156,18 +155,17 @@ impl Leaf {
 }
 
 fn walk_tokens(tokens: &[u8], reading: Option<Reading<'_>>, visit: impl FnMut(Leaf)) -> Result<(), String> {
-    Walk::new(reading, visit).write_all(tokens).map_err(|error| error.to_string())
+    Walk::sink(reading, visit).write_all(tokens).map_err(|error| error.to_string())
 }
 
 fn walk_value(value: &dyn Writable, visit: impl FnMut(Leaf)) -> Result<(), String> {
-    value.write_with(Writer::new(&mut Walk::new(None, visit), Dialect::Named))
+    value.write_with(Writer::new(&mut Walk::sink(None, visit), Dialect::Named))
 }
 
-/// Finds the leaves in the bytes that are written to it. Each write must end with a whole token.
+/// Finds the leaves in a sequence of tokens.
 struct Walk<'a, F> {
     visit: F,
     reading: Option<Reading<'a>>,
-    lexer: Lexer,
     count: u64,
     current: Container,
     outer: Vec<Container>,
@@ -194,9 +192,13 @@ struct Exemption {
 }
 
 /// The steps in a path that are no names.
-const TO_ELEMENT: u64 = 1;
-const TO_KEY: u64 = 2;
-const TO_VALUE: u64 = 3;
+pub(super) const TO_ELEMENT: u64 = 1;
+pub(super) const TO_KEY: u64 = 2;
+pub(super) const TO_VALUE: u64 = 3;
+
+pub(super) fn extend_path(path: u64, step: u64) -> u64 {
+    fold(path.rotate_left(17) ^ step)
+}
 
 impl Container {
     const fn expects_key(&self) -> bool {
@@ -204,7 +206,7 @@ impl Container {
     }
 
     fn path_with(&self, step: u64) -> u64 {
-        fold(self.path.rotate_left(17) ^ step)
+        extend_path(self.path, step)
     }
 
     fn next_path(&self) -> u64 {
@@ -222,11 +224,12 @@ impl Container {
 }
 
 impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
-    fn new(reading: Option<Reading<'a>>, visit: F) -> Self {
-        Self { visit, reading, lexer: Lexer::default(), count: 0, current: Container::default(), outer: vec![] }
+    fn sink(reading: Option<Reading<'a>>, visit: F) -> impl Write {
+        let mut walk = Self { visit, reading, count: 0, current: Container::default(), outer: vec![] };
+        Splitter::new(move |token, lexer: &Lexer, bytes: &[u8]| walk.step(token, lexer, bytes))
     }
 
-    fn step(&mut self, token: Token, bytes: &[u8]) {
+    fn step(&mut self, token: Token, lexer: &Lexer, bytes: &[u8]) {
         self.count += 1;
         match token {
             Token::Default => self.current.part.is_default = true,
@@ -234,8 +237,8 @@ impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
                 self.current = self.outer.pop().unwrap_or_default();
                 self.current.advance();
             }
-            Token::Name(number) if self.current.expects_key() => self.begin_field(number),
-            _ => self.begin_value(token, bytes),
+            Token::Name(number) if self.current.expects_key() => self.begin_field(number, lexer),
+            _ => self.begin_value(token, lexer, bytes),
         }
     }
 
@@ -244,8 +247,8 @@ impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
     }
 
     /// Enters the field or the variant whose name has this number.
-    fn begin_field(&mut self, name: usize) {
-        let path = self.current.path_with(xxh3_64(self.lexer.name(name).as_bytes()));
+    fn begin_field(&mut self, name: usize, lexer: &Lexer) {
+        let path = self.current.path_with(xxh3_64(lexer.name(name).as_bytes()));
         self.current.value_path = Some(path);
 
         // Inside a field that is lost as a whole, every path is missing, and none of them is an alias.
@@ -254,12 +257,10 @@ impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
         self.current.part.is_trusted = self.is_declared(name) && (is_alias || self.current.whole.is_trusted);
     }
 
-    fn begin_value(&mut self, token: Token, bytes: &[u8]) {
+    fn begin_value(&mut self, token: Token, lexer: &Lexer, bytes: &[u8]) {
         let (path, exemption) = (self.current.next_path(), self.current.part);
         let (value, is_trusted) = match token {
-            Token::Name(variant) => {
-                (Some(unordered_hash(self.lexer.name(variant).as_bytes())), self.is_declared(variant))
-            }
+            Token::Name(variant) => (Some(unordered_hash(lexer.name(variant).as_bytes())), self.is_declared(variant)),
             _ => (value_hash(token, bytes), exemption.is_trusted),
         };
         let is_exempt = exemption.is_default || is_trusted;
@@ -278,22 +279,7 @@ impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
     }
 }
 
-impl<F: FnMut(Leaf)> Write for Walk<'_, F> {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        let mut offset = 0;
-        while offset < bytes.len() {
-            let token = self.lexer.next(bytes, &mut offset).map_err(io::Error::other)?;
-            self.step(token, bytes);
-        }
-        Ok(bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
-fn value_hash(token: Token, bytes: &[u8]) -> Option<u64> {
+pub(super) fn value_hash(token: Token, bytes: &[u8]) -> Option<u64> {
     let of_integer = |number: i128| xxh3_64_with_seed(&number.to_le_bytes(), 1);
     let of_float = |number: f64| {
         let is_integer = (number as i128 as f64).to_bits() == number.to_bits();

@@ -123,7 +123,7 @@ fn settle_buffered(mut buffered: ByOwner, state: &dyn Writable, stored: &[u8]) -
 }
 
 /// Returns the name of a type without references and the standard library's wrappers: `&Option<Box<User>>` gives `User`.
-fn without_wrappers(mut name: &str) -> &str {
+pub(super) fn without_wrappers(mut name: &str) -> &str {
     loop {
         name = name.trim_start_matches('&');
         let is_standard = ["core::", "alloc::", "std::"].iter().any(|library| name.starts_with(library));

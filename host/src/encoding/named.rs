@@ -6,14 +6,13 @@ use std::io::{self, Write};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::comparison::{self, Loss};
 use super::digest::Digest;
 use super::doubts::Doubts;
 use super::input::{Input, Stream};
 use super::place::explain_error;
 use super::reader::{Matching, Reader, Share};
-use super::writer::{Dialect, Field, Part, Treatment, Writer};
-use super::{Readable, Source};
+use super::writer::{Dialect, Field, Part, Treatment, Writable, Writer};
+use super::{Readable, Source, comparison, lost_names};
 
 const BY_NAMES: &[Matching] = &[Matching::Names, Matching::NamesWithFlatOptions];
 /// Positions are safe only while the type is the one that has written the value.
@@ -43,7 +42,7 @@ pub(super) fn write_with_defaults<T: Serialize + DeserializeOwned>(
     });
 
     write_fields(value, sink, &mut |field| {
-        if fields.contains(&field) { Treatment::MarkAsDefault } else { Treatment::Write }
+        if fields.contains(&field) { Treatment::Mark } else { Treatment::Write }
     })
 }
 
@@ -59,46 +58,73 @@ fn write_fields(
 /// Takes a value from the start of `bytes`. Fails with the name of a field if the type would lose a part of it.
 pub(super) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8], source: Source) -> Result<T, String> {
     match source {
-        Source::Admitted => take_admitted(bytes),
-        Source::SameVersion => take_compared(bytes, ALSO_BY_POSITIONS, Loss::OfValue),
-        Source::OtherVersion => take_compared(bytes, BY_NAMES, Loss::OfValue),
-        Source::Uncompared => take_compared(bytes, ALSO_BY_POSITIONS, Loss::OfValue)
-            .or_else(|_| take_compared(bytes, &[Matching::Names], Loss::OfField)),
+        Source::SameVersion => take_own(bytes),
+        Source::OtherVersion => take_compared(bytes),
     }
 }
 
-/// Takes a value with the matching that it had when it was admitted. The bytes don't name that matching, so a comparison has to
-/// find it in two rare cases: for a type that writes other names than it reads, and for `Some(None)`.
-fn take_admitted<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, String> {
-    let mut reader = Reader::new(Input::whole(bytes), Matching::Names);
-    let Some(value) = reader.read().ok().filter(|_| !reader.doubts.has_unknown_name()) else {
-        return take_compared(bytes, ALSO_BY_POSITIONS, Loss::OfValue);
-    };
+/// Takes a value of this program's version. Fails only if the type can't read it, or loses a field or a variant.
+///
+/// The bytes don't name the matching that the value had when it was admitted. That matters in two rare cases: for a type that
+/// writes other names than it reads, and for `Some(None)`. The matching whose value is closest to the stored one then counts.
+fn take_own<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, String> {
+    let all = *bytes;
+    let (mut first_error, mut closest) = (None, None);
+    for matching in ALSO_BY_POSITIONS.iter().copied() {
+        let mut reader = Reader::new(Input::whole(all), matching);
+        let attempt = read::<T>(&mut reader, all)
+            .and_then(|value| Ok((judge(&all[..reader.input.position()], &reader, matching, &value)?, value)));
 
-    if reader.has_nested_none
-        && let Ok(value) = take_compared(bytes, BY_NAMES, Loss::OfValue)
-    {
-        return Ok(value);
+        match attempt {
+            Ok((0, value)) => {
+                *bytes = &all[reader.input.position()..];
+                return Ok(value);
+            }
+            // Positions win a tie, because they pass a value to its field where the names leave a default.
+            Ok((distance, _)) => {
+                if closest
+                    .is_none_or(|(best, _)| distance < best || distance == best && matching == Matching::Positions)
+                {
+                    closest = Some((distance, matching));
+                }
+            }
+            Err(why) => _ = first_error.get_or_insert(why),
+        }
     }
-    *bytes = &bytes[reader.input.position()..];
+
+    // A second reading needs less memory than keeping a state during the other attempts.
+    let Some((_, matching)) = closest else { return Err(first_error.unwrap_or_default()) };
+    let mut reader = Reader::new(Input::whole(all), matching);
+    let value = read(&mut reader, all)?;
+    *bytes = &all[reader.input.position()..];
     Ok(value)
 }
 
-/// Takes a value with the first of these matchings that avoids this kind of loss.
-fn take_compared<T: Serialize + DeserializeOwned>(
-    bytes: &mut &[u8],
-    matchings: &[Matching],
-    loss: Loss,
-) -> Result<T, String> {
-    first_success(matchings, |matching| {
+/// Fails if `value` has lost a stored name. Otherwise, returns its distance from `stored`, or 0 if no other matching can be right.
+fn judge(stored: &[u8], reader: &Reader<'_>, matching: Matching, value: &dyn Writable) -> Result<usize, String> {
+    if !reader.has_only_declared_names() {
+        lost_names::check(stored, reader, value)?;
+    }
+    let is_certain = matching == Matching::Names && !reader.has_nested_none && !reader.doubts.has_unknown_name();
+    if is_certain { Ok(0) } else { comparison::distance(stored, value) }
+}
+
+/// Takes a value with the first matching by names that keeps each stored value.
+fn take_compared<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, String> {
+    first_success(BY_NAMES, |matching| {
         let mut reader = Reader::new(Input::whole(bytes), matching);
         let value = read(&mut reader, bytes)?;
 
         let (stored, rest) = bytes.split_at(reader.input.position());
-        comparison::compare(stored, &reader.undeclared, &value, loss)?;
+        comparison::compare(stored, &reader.undeclared, &value)?;
         *bytes = rest;
         Ok(value)
     })
+}
+
+/// Names the first value in `stored` that has changed in `read`, if the tokens show one.
+pub(crate) fn first_change(stored: &[u8], read: &impl Serialize) -> Option<String> {
+    comparison::compare(stored, &BTreeSet::new(), read).err()
 }
 
 /// Takes a value whose type can't be written. The doubts must be settled with the value that is made of it.

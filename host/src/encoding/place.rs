@@ -16,7 +16,7 @@ const SUSPECTS_MAX: usize = 3;
 pub(super) struct Place {
     path: String,
     /// The value of the token there.
-    pub(super) value: String,
+    value: String,
     /// The number of containers around the token.
     depth: usize,
     /// Whether the token ends a container.
@@ -147,6 +147,11 @@ impl Place {
     /// Returns the path as the subject of a sentence.
     pub(super) fn subject(&self) -> String {
         if self.path.is_empty() { "the value".into() } else { format!("`{}`", self.path) }
+    }
+
+    /// Says that the value at this place is lost.
+    pub(super) fn loss(&self) -> String {
+        format!("{} loses its value `{}`", self.subject(), self.value)
     }
 
     /// Returns a message that begins with the path, if there is one.

@@ -1,10 +1,10 @@
 //! Reads a value from [tokens](super::tokens).
 //!
 //! The reader refuses only what the type can't take at all. It notes the stored names that the type may have ignored, for the
-//! [comparison](super::comparison) and as [doubts](super::doubts).
+//! [comparison](super::comparison), for the search for [lost names](super::lost_names), and as [doubts](super::doubts).
 
 use std::any::type_name;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::marker::PhantomData;
 
 use serde::de::value::{Error, MapDeserializer, StrDeserializer, U64Deserializer};
@@ -41,6 +41,10 @@ pub(super) struct Reader<'de> {
     pub(super) doubts: Doubts,
     /// The numbers of the names that were read without a type that declares them.
     pub(super) undeclared: BTreeSet<usize>,
+    /// The names of the stored fields that a struct has ignored, by the Rust type of that struct.
+    ignored: BTreeMap<&'static str, BTreeSet<String>>,
+    /// Whether a buffer of `serde` may have taken a name.
+    has_buffered: bool,
     /// Whether the input has had a `Some(None)`, which the matchings read differently.
     pub(super) has_nested_none: bool,
     /// If there is a share, the reader skips all other elements. It keeps the lists and maps inside an element whole.
@@ -62,6 +66,8 @@ impl<'de> Reader<'de> {
             input,
             doubts: Doubts::default(),
             undeclared: BTreeSet::new(),
+            ignored: BTreeMap::new(),
+            has_buffered: false,
             has_nested_none: false,
             share: None,
             matching,
@@ -84,6 +90,16 @@ impl<'de> Reader<'de> {
         value
     }
 
+    /// Whether the reader has seen that a type declares each name so far.
+    pub(super) fn has_only_declared_names(&self) -> bool {
+        self.undeclared.is_empty() && !self.has_buffered && !self.doubts.has_unknown_name()
+    }
+
+    /// Whether the Rust type `owner` has ignored a stored field with this name.
+    pub(super) fn has_ignored(&self, owner: &str, name: &str) -> bool {
+        self.ignored.get(owner).is_some_and(|names| names.contains(name))
+    }
+
     /// Notes that no type declares the last token, which is a name.
     fn unknown_name(&mut self, token: Token) {
         self.doubts.add_unknown(self.input.text(token).unwrap_or_default(), self.input.taken);
@@ -94,6 +110,7 @@ impl<'de> Reader<'de> {
 
     /// Passes on a name whose fate the reader can't see.
     fn buffered_name<V: Visitor<'de>>(&mut self, token: Token, visitor: V) -> Result<V::Value, Error> {
+        self.has_buffered = true;
         if !self.input.is_before_none() {
             self.doubts.add_buffered(self.owner, self.input.text(token).unwrap_or_default(), self.input.taken);
         }
@@ -229,6 +246,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
             }
             Token::List => self.nested(|reader| reader.list(None, visitor)),
             start @ (Token::Map | Token::Struct | Token::Flat) => {
+                self.has_buffered |= start == Token::Flat;
                 self.nested(|reader| reader.map(start, None, visitor))
             }
             token @ Token::Name(_) => self.buffered_name(token, visitor),
@@ -315,7 +333,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         match self.input.take()? {
             Token::List => self.list(None, visitor),
             Token::Struct if self.matching == Matching::Positions => {
-                let value = visitor.visit_seq(Fields::new(self, "", &[]))?;
+                let value = visitor.visit_seq(Fields::new(self, "", "", &[]))?;
                 self.close(value)
             }
             token => self.scalar(token, visitor),
@@ -337,7 +355,7 @@ impl<'de> Deserializer<'de> for &mut Reader<'de> {
         }
         match self.input.take()? {
             Token::Map | Token::Struct | Token::Flat => {
-                let value = visitor.visit_map(Fields::new(self, name, fields))?;
+                let value = visitor.visit_map(Fields::new(self, type_name::<V::Value>(), name, fields))?;
                 self.close(value)
             }
             Token::List => self.list(None, visitor),
@@ -444,7 +462,8 @@ impl<'de> de::MapAccess<'de> for Elements<'_, 'de> {
 /// The fields of a stored struct.
 struct Fields<'r, 'de> {
     reader: &'r mut Reader<'de>,
-    /// The name of the struct that reads them, and the fields that it declares.
+    /// The Rust type that reads them, its name for `serde`, and the fields that it declares.
+    owner: &'static str,
     name: &'static str,
     declared: &'static [&'static str],
     /// The number of fields so far.
@@ -470,8 +489,13 @@ impl Identifier {
 }
 
 impl<'r, 'de> Fields<'r, 'de> {
-    const fn new(reader: &'r mut Reader<'de>, name: &'static str, declared: &'static [&'static str]) -> Self {
-        Self { reader, name, declared, count: 0 }
+    const fn new(
+        reader: &'r mut Reader<'de>,
+        owner: &'static str,
+        name: &'static str,
+        declared: &'static [&'static str],
+    ) -> Self {
+        Self { reader, owner, name, declared, count: 0 }
     }
 
     /// Takes the name of the next field that the type gets.
@@ -503,6 +527,8 @@ impl<'r, 'de> Fields<'r, 'de> {
             }
             // Nothing is lost with a field that has no value.
             if !has_default && has_value {
+                let name = reader.input.text(token).unwrap_or_default().to_owned();
+                reader.ignored.entry(self.owner).or_default().insert(name);
                 reader.unknown_name(token);
                 return Ok(Some(Identifier::Name(token)));
             }

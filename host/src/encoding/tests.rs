@@ -25,9 +25,7 @@ fn assert_comes_back<T: Serialize + DeserializeOwned + PartialEq + Debug>(value:
     for readers in [Readers::Current, Readers::AlsoEarlier] {
         let bytes = encode(&value, Oldest::WithNames, readers).expect("it can be stored");
         assert_eq!(Encoding::of(&bytes), Encoding::Named);
-        for source in [Source::Admitted, Source::SameVersion] {
-            assert_eq!(decode::<T>(&bytes, source).as_ref(), Ok(&value));
-        }
+        assert_eq!(decode::<T>(&bytes, Source::SameVersion).as_ref(), Ok(&value));
     }
 }
 
@@ -238,7 +236,7 @@ fn an_earlier_program_skips_only_the_new_fields_that_have_their_defaults() {
 /// Returns the encoding that a value gets, after checking that the value comes back.
 fn chosen<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: T, oldest: Oldest) -> Option<Encoding> {
     let bytes = encode(&value, oldest, Readers::Current).ok()?;
-    assert_eq!(decode::<T>(&bytes, Source::Admitted), Ok(value));
+    assert_eq!(decode::<T>(&bytes, Source::SameVersion), Ok(value));
     Some(Encoding::of(&bytes))
 }
 
@@ -259,9 +257,8 @@ fn a_value_that_the_named_encoding_would_change_gets_a_compact_encoding() {
 }
 
 #[test]
-fn an_admitted_value_is_only_decoded() {
+fn a_value_with_only_declared_names_is_only_decoded() {
     #[derive(Deserialize)]
-    #[serde(tag = "kind")]
     enum Unwritable {
         Only {},
     }
@@ -271,8 +268,8 @@ fn an_admitted_value_is_only_decoded() {
         }
     }
 
-    let bytes = encode_as(&json!({"kind": "Only"}), Encoding::Named).expect("a map");
-    assert!(decode::<Unwritable>(&bytes, Source::Admitted).is_ok());
+    let bytes = encode_as(&json!({"Only": {}}), Encoding::Named).expect("a map");
+    assert!(decode::<Unwritable>(&bytes, Source::SameVersion).is_ok());
 }
 
 #[test]
@@ -292,7 +289,7 @@ fn a_set_in_one_text_is_readable_in_any_order() {
     }
 
     let bytes = encode_as(&("a b c d e f g h i j", Some(None::<u8>)), Encoding::Named).expect("a text");
-    for source in [Source::Admitted, Source::SameVersion, Source::OtherVersion] {
+    for source in [Source::SameVersion, Source::OtherVersion] {
         assert!(decode::<(Scopes, Option<Option<u8>>)>(&bytes, source).is_ok(), "{source:?}");
     }
 }
@@ -321,7 +318,7 @@ fn earlier_releases_get_the_first_of_their_encodings_that_keeps_the_value() {
     assert_eq!(chosen(*b"\xff\xff\xffCBOR\0", Oldest::WithoutExact), Some(Encoding::Cbor), "it looks like a prefix");
     assert_eq!(chosen(Some(Value::Null), Oldest::WithExact), Some(Encoding::Exact));
     assert_eq!(chosen(Some(Value::Null), Oldest::WithoutExact), None);
-    assert_eq!(decode::<u8>(&[1, 2], Source::Admitted), Err("1 bytes are left after it".into()));
+    assert_eq!(decode::<u8>(&[1, 2], Source::SameVersion), Err("1 bytes are left after it".into()));
 }
 
 #[test]
@@ -382,4 +379,165 @@ fn old_data_with_names_opens_as_before_but_warns_of_a_lost_field() {
         let log = std::fs::read_to_string(folder.join("log")).expect("text");
         assert!(log.lines().count() == 1 && log.contains("`mail`"), "{encoding:?}: {log}");
     }
+}
+
+/// Reads a value as a program with the same version does.
+fn replayed<T: Serialize + DeserializeOwned>(stored: &impl Serialize) -> Result<T, String> {
+    decode(&encode_as(stored, Encoding::Named)?, Source::SameVersion)
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+#[serde(tag = "op")]
+enum Tagged<T> {
+    Empty,
+    With { inner: T },
+}
+
+#[derive(Debug, PartialEq, Serialize, Deserialize)]
+struct Flat<T> {
+    id: u8,
+    #[serde(flatten)]
+    rest: T,
+}
+
+/// Returns the results of reading `stored` as `T`: alone, in a tagged enum, in a flattened struct, and in both.
+fn replayed_everywhere<T: Serialize + DeserializeOwned>(stored: &impl Serialize) -> [Result<T, String>; 4] {
+    fn inner<T>(list: Vec<Tagged<T>>) -> T {
+        list.into_iter()
+            .find_map(|item| if let Tagged::With { inner } = item { Some(inner) } else { None })
+            .expect("one")
+    }
+    let flat = || Flat { id: 1, rest: stored };
+    [
+        replayed(stored),
+        replayed(&[Tagged::Empty, Tagged::With { inner: stored }]).map(inner),
+        replayed::<Flat<T>>(&flat()).map(|flat| flat.rest),
+        replayed::<Vec<Tagged<Flat<T>>>>(&[Tagged::With { inner: flat() }]).map(|list| inner(list).rest),
+    ]
+}
+
+/// An hour that converts itself to the zone of this machine, which is UTC.
+#[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(from = "String")]
+struct Hour(String);
+
+impl From<String> for Hour {
+    fn from(text: String) -> Self {
+        Self(text.replace("13+01", "12Z"))
+    }
+}
+
+fn in_berlin() -> Hour {
+    Hour("13+01".into())
+}
+
+#[test]
+fn the_same_version_reads_values_and_keys_in_another_form() {
+    for read in replayed_everywhere(&BTreeMap::from([(in_berlin(), Tagged::With { inner: in_berlin() })])) {
+        assert_eq!(read, Ok(BTreeMap::from([(Hour("12Z".into()), Tagged::With { inner: Hour("12Z".into()) })])));
+    }
+}
+
+#[test]
+fn a_value_in_another_form_keeps_its_matching() {
+    #[derive(Debug, Default, PartialEq, Serialize, Deserialize)]
+    #[serde(default, rename_all(serialize = "camelCase"))]
+    struct ForBrowsers {
+        starts_at: Hour,
+    }
+    /// It writes a field that it computes from the other one.
+    #[derive(Debug, PartialEq, Serialize, Deserialize)]
+    #[serde(from = "Start")]
+    struct Labelled {
+        label: String,
+        at: Hour,
+    }
+    #[derive(Deserialize)]
+    struct Start {
+        at: Hour,
+    }
+    impl From<Start> for Labelled {
+        fn from(Start { at }: Start) -> Self {
+            Self { label: format!("at {}", at.0), at }
+        }
+    }
+
+    let here = || Hour("12Z".into());
+    assert_eq!(replayed(&ForBrowsers { starts_at: in_berlin() }), Ok(ForBrowsers { starts_at: here() }));
+    assert_eq!(replayed(&[Some(Some(in_berlin())), Some(None)]), Ok([Some(Some(here())), Some(None)]));
+    for read in replayed_everywhere(&Labelled::from(Start { at: in_berlin() })) {
+        assert_eq!(read, Ok(Labelled::from(Start { at: here() })));
+    }
+}
+
+#[test]
+fn the_same_version_loses_no_field_beside_a_value_in_another_form() {
+    #[derive(Serialize)]
+    struct Before {
+        at: Hour,
+        tip: Option<u8>,
+    }
+    #[derive(Debug, Serialize, Deserialize)]
+    struct Renamed {
+        at: Hour,
+        #[serde(default)]
+        bonus: u8,
+    }
+    #[derive(Debug, Serialize, Deserialize)]
+    struct NeverRead {
+        at: Hour,
+        #[serde(skip_deserializing)]
+        tip: u8,
+    }
+
+    let stored = |tip| Before { at: in_berlin(), tip };
+    for read in replayed_everywhere::<Renamed>(&stored(Some(4))) {
+        assert!(read.as_ref().is_err_and(|why| why.contains("tip") && why.contains("`4`")), "{read:?}");
+    }
+    for read in replayed_everywhere::<Renamed>(&stored(None)) {
+        assert!(read.is_ok(), "{read:?}");
+    }
+    assert!(replayed::<NeverRead>(&stored(Some(4))).is_err_and(|why| why.contains("tip")));
+}
+
+#[test]
+fn the_same_version_loses_no_variant() {
+    #[derive(Serialize)]
+    enum Before {
+        Paid,
+    }
+    #[derive(Debug, Serialize, Deserialize)]
+    enum After {
+        #[serde(other)]
+        Unknown,
+    }
+    #[derive(Debug, Serialize, Deserialize)]
+    #[serde(tag = "op")]
+    enum AfterWithTag {
+        #[serde(other)]
+        Unknown,
+    }
+
+    for read in replayed_everywhere::<BTreeMap<String, After>>(&BTreeMap::from([("a", Before::Paid)])) {
+        assert!(read.as_ref().is_err_and(|why| why.contains("Paid")), "{read:?}");
+    }
+    for read in replayed_everywhere::<BTreeMap<String, AfterWithTag>>(&BTreeMap::from([("a", Tagged::<u8>::Empty)])) {
+        assert!(read.as_ref().is_err_and(|why| why.contains("Empty")), "{read:?}");
+    }
+}
+
+#[test]
+fn the_same_version_skips_a_marked_default_in_a_tagged_enum() {
+    #[derive(Serialize, Deserialize)]
+    struct Later {
+        #[serde(default)]
+        count: u8,
+    }
+
+    let read = |count| {
+        let bytes = encode(&Tagged::With { inner: Later { count } }, Oldest::WithNames, Readers::AlsoEarlier)?;
+        decode::<Tagged<Email>>(&bytes, Source::SameVersion).map(drop)
+    };
+    assert_eq!(read(0), Ok(()));
+    assert_eq!(read(1), Err("`.inner.count` loses its value `1`".into()));
 }

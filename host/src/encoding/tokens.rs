@@ -6,6 +6,7 @@
 //!
 //! The exact encoding of release 0.1.3 has only the tags up to `BYTES`. It writes structs as maps, and names as texts.
 
+use std::io::{self, Write};
 use std::ops::Range;
 
 /// The first byte of each token. Files store these numbers.
@@ -205,6 +206,33 @@ impl Lexer {
 
     const fn known_name(&self, number: usize) -> Result<Token, BadToken> {
         if number < self.names.len() { Ok(Token::Name(number)) } else { Err(BadToken::Invalid) }
+    }
+}
+
+/// Passes each token in the bytes that are written to it to a function. Each write must end with a whole token.
+pub(super) struct Splitter<F> {
+    lexer: Lexer,
+    visit: F,
+}
+
+impl<F: FnMut(Token, &Lexer, &[u8])> Splitter<F> {
+    pub(super) fn new(visit: F) -> Self {
+        Self { lexer: Lexer::default(), visit }
+    }
+}
+
+impl<F: FnMut(Token, &Lexer, &[u8])> Write for Splitter<F> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let mut offset = 0;
+        while offset < bytes.len() {
+            let token = self.lexer.next(bytes, &mut offset).map_err(io::Error::other)?;
+            (self.visit)(token, &self.lexer, bytes);
+        }
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
     }
 }
 

@@ -47,21 +47,22 @@ pub(super) enum Part<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Field {
     /// The name of the Rust type that has the field.
-    owner: &'static str,
+    pub(super) owner: &'static str,
     /// It is empty for a struct.
     variant: &'static str,
     pub(super) name: &'static str,
 }
 
-/// What the writer does with a field.
+/// What the writer does with a part.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Treatment {
     Write,
     Omit,
-    MarkAsDefault,
+    /// Writes the token `DEFAULT` before it.
+    Mark,
 }
 
-/// Sees each part of a value. Its result counts only for fields.
+/// Sees each part of a value. It can omit a field, and mark a field or the start of a value.
 pub(super) type Observer<'a> = &'a mut dyn FnMut(Part<'_>) -> Treatment;
 
 /// The name of a field, or the name of a variant with its position in the enum.
@@ -140,7 +141,9 @@ impl<'a> Writer<'a> {
             self.pass_on()?;
         }
         self.declared = type_name::<T>();
-        self.observe(Part::Start(self.declared));
+        if self.observe(Part::Start(self.declared)) == Treatment::Mark {
+            self.tag(tag::DEFAULT);
+        }
         value.serialize(&mut *self)?;
         self.observe(Part::End);
         Ok(())
@@ -530,7 +533,7 @@ macro_rules! fields {
                 match self.writer.observe(Part::Field(Field { owner: self.owner, variant: self.variant, name })) {
                     Treatment::Write => {}
                     Treatment::Omit => return Ok(()),
-                    Treatment::MarkAsDefault => self.writer.tag(tag::DEFAULT),
+                    Treatment::Mark => self.writer.tag(tag::DEFAULT),
                 }
                 self.writer.name(name, 0);
                 self.writer.value(value)

@@ -17,7 +17,6 @@ use super::service::Service;
 use super::shared::Shared;
 use super::{Input, Inputs};
 use crate::clock::Clock;
-use crate::encoding::Source;
 use crate::error::{Error, catch_panic};
 use crate::net::request::Reply;
 use crate::phrases::{CANNOT_SKIP, OWN_VERSION, REBUILD, SKIP};
@@ -243,9 +242,7 @@ impl Applier {
             self.progress.attempt(index).map_err(disk_failure)?;
         }
 
-        // Another build may have admitted the commands that were in the log at the start, even if it had the same version.
-        let source = if index <= self.last_at_start { Source::SameVersion } else { Source::Admitted };
-        catch_panic(|| self.state.apply(entry, skip, source)).map_err(|why| {
+        catch_panic(|| self.state.apply(entry, skip)).map_err(|why| {
             let why = format!("the state machine has panicked at entry {index}: {why}. {}", self.remedy(index));
             Box::new(Input::Panicked(index, why))
         })

@@ -84,7 +84,7 @@ impl Server {
         }
 
         let source = match from {
-            Origin::Here(_) => Source::Admitted,
+            Origin::Here(_) => Source::SameVersion,
             Origin::There((sender, _)) => self.shared.source(self.links.about(sender, FRESH)),
         };
         let value = (self.service.decode_command)(&command, source)
@@ -123,7 +123,7 @@ impl Server {
         if let Request::Command { session, command, .. } = &mut envelope.request
             && *session != control::SESSION
         {
-            *command = self.for_earlier_release(&*(self.service.decode_command)(command, Source::Admitted)?)?;
+            *command = self.for_earlier_release(&*(self.service.decode_command)(command, Source::SameVersion)?)?;
         }
         Ok(ServerRequest::Propose(envelope.encode()))
     }

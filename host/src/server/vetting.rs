@@ -74,7 +74,7 @@ impl Server {
             Source::OtherVersion => {
                 "Send it again after the upgrade. A new command waits by itself if `needs` returns its version"
             }
-            _ => source.advice(),
+            Source::SameVersion => source.advice(),
         };
         format!(
             "{} runs version {}, which can't read this command: {why}. {advice}",

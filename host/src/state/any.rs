@@ -12,8 +12,8 @@ use raftarium_core::{Entry, Instant, LogIndex};
 use super::frozen::Detail;
 use super::spool::Spool;
 use super::{Skip, State, Step};
+use crate::encoding::Encoding;
 use crate::encoding::digest::Digest;
-use crate::encoding::{Encoding, Source};
 use crate::machine::{At, StateMachine};
 
 /// A [`StateMachine::Answer`].
@@ -35,7 +35,7 @@ pub(crate) trait AnyState: Send {
     /// Returns the position after the last applied entry.
     fn at(&self, index: LogIndex) -> At;
     fn next_expiry(&self, at: At) -> Option<u64>;
-    fn apply(&mut self, entry: &Entry, skip: Option<Skip>, source: Source) -> Step;
+    fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step;
     fn copy(&self) -> Option<Box<dyn AnyState>>;
     fn digest(&self) -> Result<Digest, String>;
     fn freeze(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<FinishSave, String>;
@@ -70,8 +70,8 @@ impl<M: StateMachine> AnyState for State<M> {
         self.machine.next_expiry(at)
     }
 
-    fn apply(&mut self, entry: &Entry, skip: Option<Skip>, source: Source) -> Step {
-        State::apply(self, entry, skip, source)
+    fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step {
+        State::apply(self, entry, skip)
     }
 
     fn copy(&self) -> Option<Box<dyn AnyState>> {

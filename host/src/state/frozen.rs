@@ -119,11 +119,12 @@ impl Encoded {
 
         let mut rest = &bytes[..self.start];
         Head::take(&mut rest)?;
+        let stored = rest;
         let sessions: KeptAnswers<M> = self.encoding.take(&mut rest, Source::SameVersion)?;
         if self.sessions.fingerprint.matches(&sessions) && rest.is_empty() {
             return Ok(());
         }
-        Err(self.sessions.describe_change(&sessions))
+        Err(self.changed_token(stored, &sessions).unwrap_or_else(|| self.sessions.describe_change(&sessions)))
     }
 
     fn read_machine_back<M: StateMachine>(&self) -> Result<(), String> {
@@ -139,12 +140,13 @@ impl Encoded {
             return Ok(());
         }
 
-        let change = self.machine.describe_change(&machine);
+        let stored = &bytes[self.start..bytes.len() - rest.len()];
+        Err(self.changed_token(stored, &Readable(&machine)).unwrap_or_else(|| self.machine.describe_change(&machine)))
+    }
 
-        // With a limit on memory, changed values were accepted so far. A comparison of the tokens can also show such a value.
-        drop(machine);
-        self.encoding.take::<Readable<M>>(&mut &bytes[self.start..], Source::SameVersion)?;
-        Err(change)
+    /// Names a stored value that has come back changed. Only the named encoding can show it.
+    fn changed_token(&self, stored: &[u8], read: &impl Serialize) -> Option<String> {
+        if self.encoding == Encoding::Named { named::first_change(stored, read) } else { None }
     }
 
     /// Compares a state machine whose bytes wait on the disk, with only a share of its elements in memory at a time. False means

@@ -165,10 +165,7 @@ impl<M: StateMachine> State<M> {
 
     /// Takes a state machine that has the version of this program.
     pub(super) fn take_own_machine(encoding: Encoding, bytes: &mut &[u8]) -> Result<M, String> {
-        // With a limit on memory, release 0.1.4 has stored values without comparing them. A `Deserialize` that changes one of them
-        // must not keep the same program from starting, because the log may be gone.
-        let source = if M::SNAPSHOT_MEMORY.is_some() { Source::Uncompared } else { Source::SameVersion };
-        encoding.take(bytes, source).map(|Readable(machine)| machine)
+        encoding.take(bytes, Source::SameVersion).map(|Readable(machine)| machine)
     }
 }
 

@@ -14,6 +14,7 @@ mod types;
 mod upgrades;
 mod values;
 mod versions;
+mod zones;
 
 use std::collections::BTreeMap;
 use std::future::Future;
@@ -55,6 +56,18 @@ impl Drop for Cluster {
 
 fn line(folder: &Path, id: u64) -> String {
     raftarium::key(folder.join(id.to_string()), id, free_address().into(), "").expect("a new folder")
+}
+
+/// Ends a server without the snapshot of a graceful stop, so that the next start replays its log as after a crash.
+///
+/// A copy of its folder would also do that, but it would lack the entries that the server acknowledges until its end.
+fn crash<M: StateMachine>(server: &Raft<M>, folder: &Path) {
+    // A snapshot begins with a new log, which can't be written while a folder has its name.
+    let obstacle = folder.join("log.new");
+    wait_for("no new log is being written", || std::fs::create_dir(&obstacle).is_ok());
+    // A snapshot that was already due ends the server with an error.
+    let _ = server.stop().wait();
+    std::fs::remove_dir(obstacle).expect("our folder");
 }
 
 fn options() -> Options<Counters> {

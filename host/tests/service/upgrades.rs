@@ -1,6 +1,7 @@
 //! Upgrades that change a type, with and without the usual mistakes. `versions` has the upgrades that change the behaviour.
 
 use std::collections::{BTreeSet, VecDeque};
+use std::marker::PhantomData;
 
 use raftarium::{Agreement, At, Migration, Raft, StateMachine, Status};
 use raftarium_kit::{Folder, LIMIT, until, wait_for};
@@ -80,6 +81,97 @@ fn a_renamed_field_without_a_new_version_halts_the_server_and_the_old_program_ca
     let old = open::<List<Before>>(&folder, "1");
     assert_eq!(old.read(|list, _| list.0.clone()).wait(), Ok(vec![order]));
     old.stop().wait().expect("it stops");
+}
+
+/// Adds up payments.
+#[derive(Serialize, Deserialize)]
+struct Payments<T, const VERSION: u32>(u32, PhantomData<T>);
+
+impl<T, const VERSION: u32> Default for Payments<T, VERSION> {
+    fn default() -> Self {
+        Self(0, PhantomData)
+    }
+}
+
+impl<T: Into<u32> + Serialize + DeserializeOwned + Send + 'static, const VERSION: u32> StateMachine
+    for Payments<T, VERSION>
+{
+    type Command = T;
+    type Answer = u32;
+
+    const VERSION: u32 = VERSION;
+
+    fn apply(&mut self, payment: T, _: At) -> u32 {
+        self.0 += payment.into();
+        self.0
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(tag = "op")]
+enum WithTip {
+    Pay {
+        amount: u32,
+        #[serde(default)]
+        tip: u32,
+    },
+}
+
+impl From<WithTip> for u32 {
+    fn from(WithTip::Pay { amount, tip }: WithTip) -> Self {
+        amount + tip
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(tag = "op")]
+enum WithoutTip {
+    Pay { amount: u32 },
+}
+
+impl From<WithoutTip> for u32 {
+    fn from(WithoutTip::Pay { amount }: WithoutTip) -> Self {
+        amount
+    }
+}
+
+/// Starts S1 with the program `M`, and the other servers with `N`.
+fn mixed_cluster<M: StateMachine, N: StateMachine>(folder: &Folder) -> (Raft<M>, Raft<N>, Raft<N>) {
+    let lines = [1, 2, 3].map(|id| line(folder, id)).join("\n");
+    ["1", "2", "3"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
+    (open(folder, "1"), open(folder, "2"), open(folder, "3"))
+}
+
+#[track_caller]
+fn assert_halts_at_the_tip<M: StateMachine>(server: &Raft<M>) {
+    let refusal = server.read(|_, _| ()).wait().expect_err("it would lose the tip").to_string();
+    assert!(refusal.contains("`.tip` loses its value `4`"), "{refusal}");
+}
+
+#[test]
+fn a_majority_that_would_lose_a_field_of_a_new_command_halts_and_the_other_server_goes_on() {
+    let folder = Folder::new("tip");
+    let (leader, second, third) = mixed_cluster::<Payments<WithTip, 0>, Payments<WithoutTip, 0>>(&folder);
+    leader.hand_over(Some(1)).wait().expect("all run");
+
+    assert_eq!(leader.apply(WithTip::Pay { amount: 64, tip: 4 }).wait(), Ok(68));
+    assert_halts_at_the_tip(&second);
+    assert_halts_at_the_tip(&third);
+    assert_eq!(leader.read(|payments, _| payments.0).wait(), Ok(68));
+}
+
+#[test]
+fn after_a_forgotten_needs_an_old_server_halts_at_a_new_field_that_it_gets_after_its_start() {
+    let folder = Folder::new("needs");
+    let (old, second, third) = mixed_cluster::<Payments<WithoutTip, 0>, Payments<WithTip, 1>>(&folder);
+    old.hand_over(Some(1)).wait().expect("all run");
+    assert_eq!(old.apply(WithoutTip::Pay { amount: 60 }).wait(), Ok(60));
+    old.stop().wait().expect("it stops");
+
+    // The command is refused until the leader has noticed that no old voter runs.
+    let sum = until("it enters the log", || second.apply(WithTip::Pay { amount: 4, tip: 4 }).wait().ok());
+    assert_eq!((sum, status(&third).version), (68, 0));
+    assert_halts_at_the_tip(&open::<Payments<WithoutTip, 0>>(&folder, "1"));
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! Random values of many types and attributes of `serde` come back equal: as commands, as answers, from logs, snapshots and backups.
-//! The comparison is the derived `Debug`, so it doesn't depend on the library's own equality.
+//! Random values of many types and attributes of `serde` come back equal: as commands, as answers, from logs, snapshots and backups,
+//! and after an upgrade. The comparison is the derived `Debug`, so it doesn't depend on the library's own equality.
 //!
 //! `RAFTARIUM_SEEDS=0..1000 cargo test -p raftarium --test service values::` tries more seeds.
 
@@ -8,11 +8,13 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
 use std::fmt::{self, Debug};
 use std::net::{IpAddr, Ipv6Addr, SocketAddr, SocketAddrV6};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use bytesize::ByteSize;
+use chrono::{DateTime, Local};
 use raftarium::{Agreement, At, Error, Raft, StateMachine};
-use raftarium_kit::{Folder, LIMIT, Part, Random, free_address, test_in_two_parts};
+use raftarium_kit::{Folder, LIMIT, Part, Random, free_address, test_in_two_parts, wait_for};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Value, json};
 
@@ -38,6 +40,8 @@ enum Any {
     List(Vec<Any>, VecDeque<u8>),
     Pairs(BTreeMap<(u8, String), Any>),
     Hashed(Hashed),
+    OtherHashes(Box<OtherHashes>),
+    Local(DateTime<Local>),
     Omitting(Omitting),
     Internal(Box<Internal>),
     Adjacent(Box<Adjacent>),
@@ -110,6 +114,81 @@ struct Hashed(HashMap<u64, HashSet<i8>>);
 impl Debug for Hashed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         BTreeMap::from_iter(self.0.iter().map(|(key, set)| (key, BTreeSet::from_iter(set)))).fmt(f)
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+struct OtherHashes {
+    brown: hashbrown::HashMap<u8, hashbrown::HashSet<u8>>,
+    a: ahash::AHashMap<u8, ahash::AHashSet<u8>>,
+    fx: rustc_hash::FxHashMap<u8, rustc_hash::FxHashSet<u8>>,
+    index: indexmap::IndexMap<u8, indexmap::IndexSet<u8>>,
+}
+
+impl Debug for OtherHashes {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fn sorted<'a, S: IntoIterator<Item = &'a u8>>(map: impl IntoIterator<Item = (&'a u8, S)>) -> impl Debug {
+            BTreeMap::from_iter(map.into_iter().map(|(key, set)| (*key, BTreeSet::from_iter(set.into_iter().copied()))))
+        }
+        (sorted(&self.brown), sorted(&self.a), sorted(&self.fx), &self.index).fmt(f)
+    }
+}
+
+/// Like a local time on servers in different zones, its readable form has another offset after each reading.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Moment {
+    hour: u64,
+    offset: u64,
+}
+
+impl Serialize for Moment {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let offset = if serializer.is_human_readable() { self.offset } else { 0 };
+        format!("{}+{offset}", self.hour + offset).serialize(serializer)
+    }
+}
+
+impl<'de> Deserialize<'de> for Moment {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        static READINGS: AtomicU64 = AtomicU64::new(1);
+        let numbers = Vec::from_iter(String::deserialize(deserializer)?.split('+').flat_map(str::parse::<u64>));
+        Ok(Self { hour: numbers[0] - numbers[1], offset: READINGS.fetch_add(1, Ordering::Relaxed) })
+    }
+}
+
+/// Has such a time as a value and as a key, in a tagged enum and a flattened struct.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(tag = "kind")]
+enum Booking {
+    Once {
+        at: Moment,
+    },
+    Series {
+        first: Moment,
+        #[serde(flatten)]
+        others: BTreeMap<Moment, Any>,
+    },
+}
+
+/// Only commands may have another form on each server.
+#[derive(Clone, Serialize, Deserialize)]
+enum Command {
+    Keep(Any),
+    Mark(Moment),
+    Book(Booking),
+}
+
+impl Command {
+    /// Returns the value that the state keeps.
+    fn kept(self) -> Any {
+        match self {
+            Self::Keep(value) => value,
+            Self::Mark(at) | Self::Book(Booking::Once { at }) => Any::Up(at.hour),
+            Self::Book(Booking::Series { first, others }) => {
+                let pair = |(at, value): (Moment, Any)| ((first.hour as u8, at.hour.to_string()), value);
+                Any::Pairs(others.into_iter().map(pair).collect())
+            }
+        }
     }
 }
 
@@ -209,10 +288,14 @@ fn omitting(dice: &mut Random) -> Omitting {
     Omitting { is_forced: dice.one_in(2), is_enabled: maybe(dice, |dice| dice.one_in(2)), items }
 }
 
+fn sets<S: FromIterator<u8>, M: FromIterator<(u8, S)>>(dice: &mut Random) -> M {
+    some(dice, |dice| (dice.bits() as u8, (0..dice.below(20)).map(|_| dice.bits() as u8).collect()))
+}
+
 fn leaf(dice: &mut Random) -> Any {
     let float = dice.choose(&[0.0, -0.0, 0.1, f64::NAN, f64::INFINITY, f64::MIN_POSITIVE]);
     let scoped = SocketAddrV6::new(Ipv6Addr::LOCALHOST, 80, 0, dice.below(2) as u32);
-    match dice.below(17) {
+    match dice.below(19) {
         0 => Any::Unit,
         1 => Any::Up(number(dice)),
         2 => Any::Down(number(dice)),
@@ -229,6 +312,10 @@ fn leaf(dice: &mut Random) -> Any {
         13 => Any::Hashed(Hashed(some(dice, |dice| (number(dice), some(dice, |dice| dice.bits() as i8))))),
         14 => Any::Omitting(omitting(dice)),
         15 => Any::Scopes(Scopes(some(dice, |dice| dice.below(99).to_string()))),
+        16 => {
+            Any::OtherHashes(OtherHashes { brown: sets(dice), a: sets(dice), fx: sets(dice), index: sets(dice) }.into())
+        }
+        17 => Any::Local(DateTime::from_timestamp(dice.below(1 << 31) as i64, 0).expect("before 2039").into()),
         _ => Any::Untagged(match dice.below(3) {
             0 => Untagged::Number(number(dice) as i64),
             1 => Untagged::Address { address: address(dice) },
@@ -264,13 +351,16 @@ fn any(dice: &mut Random, depth: u64) -> Any {
 
 /// It keeps each command, and answers with it.
 #[derive(Default, Debug, Serialize, Deserialize)]
-struct Echo(Vec<Any>);
+struct Echo<const VERSION: u32 = 0>(Vec<Any>);
 
-impl StateMachine for Echo {
-    type Command = Any;
+impl<const VERSION: u32> StateMachine for Echo<VERSION> {
+    type Command = Command;
     type Answer = Any;
 
-    fn apply(&mut self, value: Any, _: At) -> Any {
+    const VERSION: u32 = VERSION;
+
+    fn apply(&mut self, command: Command, _: At) -> Any {
+        let value = command.kept();
         self.0.push(value.clone());
         value
     }
@@ -285,7 +375,7 @@ fn open<M: StateMachine>(folder: &Folder, name: &str, election_timeout: Duration
     Raft::options().call_timeout(LIMIT).election_timeout(election_timeout).open(folder.join(name)).expect("it starts")
 }
 
-fn state(server: &Raft<Echo>) -> String {
+fn state<const VERSION: u32>(server: &Raft<Echo<VERSION>>) -> String {
     server.read(|echo, _| format!("{:?}", echo.0)).wait().expect("it serves")
 }
 
@@ -300,24 +390,28 @@ fn compact(dice: &mut Random) -> Any {
     }
 }
 
-fn values(seed: u64) -> Vec<Any> {
+fn commands(seed: u64) -> Vec<Command> {
     let dice = &mut Random::new(seed);
     let count = dice.choose(&[1, 2, 200]);
     if seed % 3 == 1 {
-        return (0..count).map(|_| compact(dice)).collect();
+        return (0..count).map(|_| Command::Keep(compact(dice))).collect();
     }
 
     let value = |dice: &mut Random| {
         let depth = dice.below(4);
         if dice.one_in(20) { Any::Wide(i128::MIN, u128::from(number(dice)) << 64) } else { any(dice, depth) }
     };
-    (0..count).map(|_| value(dice)).collect()
+    let moment = |dice: &mut Random| Moment { hour: dice.below(24), offset: 0 };
+    let series = Booking::Series { first: moment(dice), others: [(moment(dice), any(dice, 2))].into() };
+    let times = [Command::Mark(moment(dice)), Command::Book(Booking::Once { at: moment(dice) }), Command::Book(series)];
+    (0..count).map(|_| Command::Keep(value(dice))).chain(times).collect()
 }
 
 fn values_come_back_equal(part: Part) {
     for seed in part.seeds(0..30, 6) {
         let replay = format!("RAFTARIUM_SEEDS={seed}..{} cargo test -p raftarium --test service values::", seed + 1);
-        let (values, folder) = (values(seed), Folder::new("values"));
+        let (commands, folder) = (commands(seed), Folder::new("values"));
+        let values = Vec::from_iter(commands.iter().cloned().map(Command::kept));
         let (expected, lines) = (format!("{values:?}"), create(&folder, "S", 2));
         ["S1", "S2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
 
@@ -325,17 +419,17 @@ fn values_come_back_equal(part: Part) {
         let usual = Duration::from_millis(300);
         let [leader, follower] = ["S1", "S2"].map(|name| open::<Echo>(&folder, name, usual));
         leader.hand_over(Some(1)).wait().expect("both run");
-        for value in &values {
-            assert_eq!(format!("{:?}", follower.apply(value.clone()).wait()), format!("Ok({value:?})"), "{replay}");
+        for (command, value) in commands.into_iter().zip(&values) {
+            assert_eq!(format!("{:?}", follower.apply(command).wait()), format!("Ok({value:?})"), "{replay}");
         }
         assert_eq!(state(&follower), expected, "{replay}");
 
         // A start compares the commands in the log, which must not refuse a command of the same program.
-        follower.stop().wait().expect("it stops");
+        crate::crash(&follower, &folder.join("S2"));
         let follower = open::<Echo>(&folder, "S2", usual);
         assert_eq!(state(&follower), expected, "{replay}");
 
-        follower.snapshot().wait().expect(&replay);
+        [&leader, &follower].iter().for_each(|server| _ = server.snapshot().wait().expect(&replay));
         follower.stop().wait().expect("it stops");
         let follower = open::<Echo>(&folder, "S2", usual);
         assert_eq!(state(&follower), expected, "{replay}");
@@ -346,6 +440,13 @@ fn values_come_back_equal(part: Part) {
         let restored = open::<Echo>(&folder, "R1", Duration::from_millis(20));
         assert_eq!(state(&restored), expected, "{replay}");
         [restored, follower, leader].iter().for_each(|server| server.stop().wait().expect("it stops"));
+
+        let upgraded = ["S1", "S2"].map(|name| open::<Echo<1>>(&folder, name, usual));
+        for server in &upgraded {
+            wait_for("the cluster switches", || server.status().wait().expect("it runs").version == 1);
+            assert_eq!(state(server), expected, "{replay}");
+        }
+        upgraded.iter().for_each(|server| server.stop().wait().expect("it stops"));
     }
 }
 test_in_two_parts!(values_come_back_equal);
@@ -357,7 +458,7 @@ fn a_value_that_cannot_come_back_is_refused_with_the_cause() {
     let server = open::<Echo>(&folder, "S1", Duration::from_millis(20));
 
     let wide = Any::Internal(Box::new(Internal::Fields { inner: Any::Wide(-1, 1), limit: None }));
-    let refusal = server.apply(wide).wait();
+    let refusal = server.apply(Command::Keep(wide)).wait();
     assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("i128")), "{refusal:?}");
     assert_eq!(state(&server), "[]");
     server.stop().wait().expect("it stops");
@@ -372,7 +473,7 @@ fn a_state_whose_values_need_different_encodings_is_refused_with_the_field() {
     // The address needs its readable form here, and the size needs its compact form.
     let address = Any::Untagged(Untagged::Address { address: [192, 0, 2, 1].into() });
     for value in [address, Any::Size(Size(ByteSize::gb(5)))] {
-        server.apply(value).wait().expect("each value fits into an encoding");
+        server.apply(Command::Keep(value)).wait().expect("each value fits into an encoding");
     }
     let refusal = server.snapshot().wait().expect_err("no encoding has both values").to_string();
     for words in ["[…]::Size` comes back changed", "With CBOR instead", "With `postcard` instead"] {
