@@ -107,6 +107,7 @@ fn settle_buffered(mut buffered: ByOwner, state: &dyn Writable, stored: &[u8]) -
                 name.clone_into(&mut last_name);
                 last_owners.clone_from(&open_types);
             }
+            Part::Literal => {}
             Part::NoValue => count(&mut buffered, &last_owners, &last_name, 1),
         }
         Treatment::Write

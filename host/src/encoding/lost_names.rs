@@ -8,7 +8,6 @@
 //! `serde` writes two kinds of names as texts: the fields of a flattened struct, and the tag of an enum. It passes them as a plain
 //! `str`, which no field and no key of a collection can have as its type. The writer marks them, and the marks give the [`Layout`].
 
-use std::any::type_name;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
@@ -48,7 +47,7 @@ pub(super) fn check(stored: &[u8], reader: &Reader<'_>, value: &dyn Writable) ->
 
 fn count_written(value: &dyn Writable, reader: &Reader<'_>, known: &Layout) -> Result<(UsesByName, Layout), String> {
     let mut mark = |part: Part<'_>| match part {
-        Part::Start(name) if name == type_name::<str>() => Treatment::Mark,
+        Part::Literal => Treatment::Mark,
         Part::Field(field) if reader.has_ignored(without_wrappers(field.owner), field.name) => Treatment::Mark,
         _ => Treatment::Write,
     };
@@ -122,8 +121,8 @@ struct Walk<'a> {
     uses: UsesByName,
     open: Vec<Container>,
     count: u64,
-    /// Whether the last token was a mark.
-    is_marked: bool,
+    /// The token before the current one.
+    last: Token,
 }
 
 impl<'a> Walk<'a> {
@@ -135,13 +134,14 @@ impl<'a> Walk<'a> {
             uses: BTreeMap::new(),
             open: vec![],
             count: 0,
-            is_marked: false,
+            last: Token::End,
         }
     }
 
     fn step(&mut self, token: Token, lexer: &Lexer, bytes: &[u8]) {
         self.count += 1;
-        let is_marked = std::mem::replace(&mut self.is_marked, token == Token::Default);
+        let last = std::mem::replace(&mut self.last, token);
+        let is_marked = last == Token::Default;
         let expects_key = self.open.last().is_some_and(|open| open.start != Token::List && open.entry.is_none());
 
         match token {
@@ -166,7 +166,7 @@ impl<'a> Walk<'a> {
                 self.add(slot, (variant, slot.is_fixed || self.is_in_doubt(number)), Some(self.count));
                 self.end_value(Some(self.count));
             }
-            _ => self.scalar(token, bytes, is_marked),
+            _ => self.scalar(token, bytes, last),
         }
     }
 
@@ -197,9 +197,15 @@ impl<'a> Walk<'a> {
         slot.is_default |= is_marked && self.undeclared.is_some();
         slot.is_fixed |= is_in_doubt && self.known.fixed.contains(&slot.path);
         open.entry = Some(slot);
-
         if is_marked {
             self.found.fixed.insert(slot.path);
+        }
+
+        // A variant is a value, whatever its content is.
+        if open.start == Token::Map {
+            open.first_value.get_or_insert(self.count);
+            open.entry = Some(Slot { name: None, ..slot });
+            self.add(slot, (slot.path, is_in_doubt), Some(self.count));
         }
     }
 
@@ -215,21 +221,27 @@ impl<'a> Walk<'a> {
         open.entry = Some(Slot { name, ..open.slot.inner(TO_VALUE) });
 
         if !is_field {
+            open.first_value.get_or_insert(self.count);
             self.found.maps.insert(path);
         }
     }
 
-    fn scalar(&mut self, token: Token, bytes: &[u8], is_marked: bool) {
+    fn scalar(&mut self, token: Token, bytes: &[u8], last: Token) {
         let slot = self.next_slot();
         if slot.is_fixed
             && let Some(value) = value_hash(token, bytes)
         {
             self.add(slot, (extend_path(slot.path, value), true), Some(self.count));
         }
-        if let Some(open) = self.open.last_mut().filter(|_| is_marked) {
+        if let Some(open) = self.open.last_mut().filter(|_| last == Token::Default) {
             open.literal = Some(slot.path);
         }
-        self.end_value((!matches!(token, Token::None | Token::Unit)).then_some(self.count));
+
+        match (last, token) {
+            (Token::Some, _) => self.end_value(Some(self.count - 1)),
+            (_, Token::None | Token::Unit) => self.end_value(None),
+            _ => self.end_value(Some(self.count)),
+        }
     }
 
     fn end_container(&mut self) {

@@ -501,6 +501,24 @@ fn the_same_version_loses_no_field_beside_a_value_in_another_form() {
 }
 
 #[test]
+fn a_lost_field_counts_if_it_has_only_a_key_a_variant_or_an_inner_none() {
+    #[derive(Serialize)]
+    struct Before<T> {
+        note: T,
+    }
+    #[track_caller]
+    fn assert_is_lost(note: impl Serialize) {
+        for read in replayed_everywhere::<Email>(&Before { note }) {
+            assert!(read.as_ref().is_err_and(|why| why.contains("note")), "{read:?}");
+        }
+    }
+
+    assert_is_lost(BTreeMap::from([("key", ())]));
+    assert_is_lost(Ok::<(), ()>(()));
+    assert_is_lost(Some(None::<u8>));
+}
+
+#[test]
 fn the_same_version_loses_no_variant() {
     #[derive(Serialize)]
     enum Before {

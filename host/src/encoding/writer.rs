@@ -39,6 +39,8 @@ pub(super) enum Part<'a> {
     Field(Field),
     /// A variant, or a text as the key of a map.
     Name(&'a str),
+    /// The start of a key or of the value of a field, if its type is a plain `str`.
+    Literal,
     /// The last field or name is directly followed by `None`.
     NoValue,
 }
@@ -62,7 +64,7 @@ pub(super) enum Treatment {
     Mark,
 }
 
-/// Sees each part of a value. It can omit a field, and mark a field or the start of a value.
+/// Sees each part of a value. It can omit a field, and mark a field or a literal.
 pub(super) type Observer<'a> = &'a mut dyn FnMut(Part<'_>) -> Treatment;
 
 /// The name of a field, or the name of a variant with its position in the enum.
@@ -141,12 +143,22 @@ impl<'a> Writer<'a> {
             self.pass_on()?;
         }
         self.declared = type_name::<T>();
-        if self.observe(Part::Start(self.declared)) == Treatment::Mark {
-            self.tag(tag::DEFAULT);
-        }
+        self.observe(Part::Start(self.declared));
         value.serialize(&mut *self)?;
         self.observe(Part::End);
         Ok(())
+    }
+
+    /// Writes a key or the value of a field.
+    #[inline]
+    fn value_or_literal<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
+        if self.observer.is_some()
+            && type_name::<T>() == type_name::<str>()
+            && self.observe(Part::Literal) == Treatment::Mark
+        {
+            self.tag(tag::DEFAULT);
+        }
+        self.value(value)
     }
 
     #[cold]
@@ -536,7 +548,7 @@ macro_rules! fields {
                     Treatment::Mark => self.writer.tag(tag::DEFAULT),
                 }
                 self.writer.name(name, 0);
-                self.writer.value(value)
+                self.writer.value_or_literal(value)
             }
 
             #[inline]
@@ -557,7 +569,7 @@ impl ser::SerializeMap for Parts<'_, '_> {
     fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Done {
         // A struct with a flattened field writes the names of all its fields as keys.
         self.writer.is_key = true;
-        self.writer.value(key)?;
+        self.writer.value_or_literal(key)?;
         self.writer.is_key = false;
         Ok(())
     }
