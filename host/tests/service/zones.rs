@@ -42,6 +42,7 @@ impl<const VERSION: u32> StateMachine for Bookings<VERSION> {
 /// Starts the server, and books the second with the number of this run.
 fn book<const VERSION: u32>(folder: &Path, run: i64) -> Raft<Bookings<VERSION>> {
     let server = Raft::options().call_timeout(LIMIT).open(folder).expect("it starts");
+    server.read(|_, _| ()).wait().expect("it replays its log");
     wait_for("its version is in force", || server.status().wait().expect("it runs").version == VERSION);
 
     let at = DateTime::from_timestamp(run, 0).expect("in 1970").into();
