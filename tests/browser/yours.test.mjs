@@ -60,6 +60,27 @@ test("the focus stays in the page, and the lanes are sorted by name", async (t) 
   await page.getByText(/takes 3\.0 s\. S1 is node-/).first().waitFor();
 });
 
+test("a further log is added to the earlier logs, but not to the example, and a log can be removed", async (t) => {
+  const { page } = await meet(visit, t, "#your-cluster");
+  const [one, , three] = await logs("slow-disk");
+  const isFrom = (/** @type {string} */ files) => page.getByText(`The answer is from ${files}`, { exact: true });
+  await page.getByRole("button", { name: "Show an example" }).click();
+  await isFrom("3 files").waitFor();
+
+  await field(page).setInputFiles(one);
+  await isFrom("1 file").waitFor();
+  await field(page).setInputFiles(three);
+  await isFrom("2 files").click();
+  await page.getByRole("heading", { name: /No leader for 1\.0 s/ }).waitFor();
+
+  await page.getByLabel("Hide names").check();
+  await page.getByRole("button", { name: "Remove File 1" }).click();
+  await isFrom("1 file").click();
+  await page.getByLabel("Hide names").uncheck();
+  await page.getByRole("button", { name: "Remove c.log" }).click();
+  await page.getByRole("button", { name: "Choose logs" }).waitFor();
+});
+
 test("chosen files are explained, also compressed ones, and no byte leaves the computer", async (t) => {
   const { page } = await meet(visit, t, "#your-cluster");
   /** @type {string[]} */

@@ -15,6 +15,12 @@ pub(crate) fn all_chosen(input: &HtmlInputElement) -> Vec<File> {
     files
 }
 
+/// Returns the name of a file, with its path if it is from a chosen folder.
+pub(crate) fn path_of(file: &File) -> String {
+    let path = text(file, "webkitRelativePath");
+    if path.is_empty() { file.name() } else { path }
+}
+
 /// Calls `hear` with the dropped files and those in dropped folders, or with an error message. The files of a folder
 /// get their paths as names, because each server's folder can have an `etcd.log`.
 pub(crate) fn all_dropped(event: &Event, hear: impl FnOnce(Result<Vec<File>, String>) + 'static) {

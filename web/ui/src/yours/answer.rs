@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use raftarium_observe::{Certainty, Effect, Incident};
 use raftarium_readers::logs::Report;
-use web_sys::HtmlInputElement;
+use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::browser::clipboard;
@@ -14,6 +14,7 @@ use crate::state::{About, Dispatch, Extras, NoticeAction, OpenAction, PlaybackAc
 use crate::widgets::count;
 use crate::yours::details;
 use crate::yours::lanes::Lanes;
+use crate::yours::logs::{self, FILES, Logs, choose};
 use crate::yours::picture::{title, uncertain};
 use crate::yours::replay::{Replay, replay};
 use crate::yours::window::Window;
@@ -24,6 +25,7 @@ const DOUBTS: usize = 2;
 /// A report, and the person's view of it.
 #[derive(Clone)]
 pub(super) struct Answer {
+    pub(super) logs: Logs,
     report: Rc<Report>,
     without_names: Rc<Report>,
     hides_names: bool,
@@ -32,8 +34,13 @@ pub(super) struct Answer {
 }
 
 impl Answer {
-    pub(super) fn new(report: Rc<Report>, without_names: Rc<Report>) -> Self {
-        Self { chosen: report.main, report, without_names, hides_names: false }
+    pub(super) fn new(logs: Logs, report: Rc<Report>, without_names: Rc<Report>) -> Self {
+        Self { chosen: report.main, logs, report, without_names, hides_names: false }
+    }
+
+    /// Keeps the names hidden after a log was added or removed.
+    pub(super) fn hiding_names_like(self, earlier: Option<&Self>) -> Self {
+        Self { hides_names: earlier.is_some_and(|earlier| earlier.hides_names), ..self }
     }
 
     fn shown(&self) -> &Rc<Report> {
@@ -53,12 +60,16 @@ pub(super) struct Props {
     pub(super) onchange: Callback<Answer>,
     /// Asks for other logs.
     pub(super) again: Callback<MouseEvent>,
+    /// Adds files to the logs.
+    pub(super) add: Callback<Vec<File>>,
+    /// Reads these logs instead.
+    pub(super) read: Callback<Logs>,
 }
 
 #[component]
 pub(super) fn Answered(props: &Props) -> Html {
     let dispatch = use_dispatch();
-    let Props { answer, onchange, again } = props;
+    let Props { answer, onchange, again, add, read } = props;
     let (report, chosen) = (answer.shown(), answer.chosen);
     let incident = report.incidents.get(chosen);
     let lab = use_memo(answer.clone(), |_| incident.and_then(|incident| replay(report, incident)).map(Rc::new));
@@ -98,6 +109,8 @@ pub(super) fn Answered(props: &Props) -> Html {
                         <input type="checkbox" checked={answer.hides_names} onchange={onhide} />
                         { " Hide names" }
                     </label>
+                    <button type="button" class="button" onclick={choose(FILES)}>{ "Add logs" }</button>
+                    { logs::field(add) }
                     <button type="button" class="button" onclick={again}>{ "Other logs" }</button>
                 </div>
             </section>
@@ -108,6 +121,7 @@ pub(super) fn Answered(props: &Props) -> Html {
                 <Lanes report={Rc::clone(report)} {chosen} {all} />
             }
             <div class="part">
+                { answer.logs.list(answer.hides_names, read) }
                 { details::warnings(report) }
                 if incident.is_some() {
                     { in_the_lab(lab.as_deref()) }

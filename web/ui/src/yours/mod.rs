@@ -4,6 +4,7 @@ mod answer;
 mod details;
 pub(crate) mod finding;
 mod lanes;
+mod logs;
 mod picture;
 pub(crate) mod recording;
 mod replay;
@@ -16,20 +17,20 @@ use std::time::Duration;
 
 use raftarium_observe::status::Summary;
 use raftarium_readers::logs::Explained;
-use web_sys::{File, HtmlInputElement};
+use web_sys::File;
 use yew::prelude::*;
 
 use crate::browser::reader::{Task, use_reader};
-use crate::browser::{document, element, fetch, files, focus, folders};
+use crate::browser::{document, fetch, files, focus};
 use crate::common::header::{Tab, places};
 use crate::state::{About, Dispatch, Notice, NoticeAction, use_dispatch};
 use crate::widgets::progress::progress;
 use crate::yours::answer::{Answer, Answered};
+use crate::yours::logs::{FILES, Logs, choose, on_chosen};
 
 /// The logs of an example, next to the page.
 const EXAMPLE: [&str; 3] = ["node-a.log", "node-b.log", "node-c.log"];
-/// The ids of the fields for files and for a folder.
-const FILES: &str = "log-files";
+/// The id of the field for a folder.
 const FOLDER: &str = "log-folder";
 
 #[derive(Properties, PartialEq)]
@@ -42,12 +43,36 @@ pub(crate) struct Props {
 #[derive(Clone)]
 enum Phase {
     Start,
-    Reading(Vec<File>),
+    /// The earlier answer returns if the reading fails or is cancelled.
+    Reading {
+        logs: Logs,
+        earlier: Option<Answer>,
+    },
     /// The logs are of an unknown system, with their first lines.
     Unknown(Vec<String>),
     /// The text is a list of members or a status.
     Status(Summary),
     Answer(Answer),
+}
+
+impl Phase {
+    /// Returns the answer that is shown, or that was shown before the reading began.
+    fn answer(&self) -> Option<Answer> {
+        match self {
+            Self::Answer(answer) => Some(answer.clone()),
+            Self::Reading { earlier, .. } => earlier.clone(),
+            Self::Start | Self::Unknown(_) | Self::Status(_) => None,
+        }
+    }
+
+    /// Returns the logs to which further logs are added.
+    fn logs(&self) -> Logs {
+        match self {
+            Self::Answer(answer) => answer.logs.clone(),
+            Self::Reading { logs, .. } => logs.clone(),
+            Self::Start | Self::Unknown(_) | Self::Status(_) => Logs::default(),
+        }
+    }
 }
 
 thread_local! {
@@ -60,11 +85,9 @@ thread_local! {
 pub(crate) fn YourCluster(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let phase = use_state(|| LAST.with_borrow(|last| last.clone().map_or(Phase::Start, Phase::Answer)));
+    let answer = phase.answer();
     {
-        let answer = match &*phase {
-            Phase::Answer(answer) => Some(answer.clone()),
-            _ => None,
-        };
+        let answer = answer.clone();
         use_effect(move || LAST.set(answer));
     }
     // Each phase replaces the button that had the focus.
@@ -74,28 +97,41 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
         }
     });
 
-    let open = {
-        let (phase, dispatch) = (phase.setter(), dispatch.clone());
-        Callback::from(move |files| {
+    let read = {
+        let (phase, dispatch, answer) = (phase.setter(), dispatch.clone(), answer.clone());
+        Callback::from(move |logs: Logs| {
             // A notice is about the previous files.
             dispatch.emit(NoticeAction::DismissNotice.into());
-            phase.set(Phase::Reading(files));
+            phase.set(if logs.files.is_empty() {
+                Phase::Start
+            } else {
+                Phase::Reading { logs, earlier: answer.clone() }
+            });
         })
     };
+    let open = {
+        let logs = phase.logs();
+        read.reform(move |files| logs.with(files))
+    };
     let example = {
-        let (open, dispatch) = (open.clone(), dispatch.clone());
+        let (open, dispatch) = (read.reform(Logs::of_example), dispatch.clone());
         Callback::from(move |_: MouseEvent| fetch_example(Vec::new(), open.clone(), dispatch.clone()))
     };
+    let go_back = {
+        let (phase, answer) = (phase.setter(), answer.clone());
+        Callback::from(move |()| phase.set(answer.clone().map_or(Phase::Start, Phase::Answer)))
+    };
     let finished = {
-        let (phase, dispatch) = (phase.setter(), dispatch.clone());
+        let (logs, phase, dispatch, go_back) = (phase.logs(), phase.setter(), dispatch.clone(), go_back.clone());
         Callback::from(move |result| match result {
             Ok(Explained::Known { report, without_names }) => {
-                phase.set(Phase::Answer(Answer::new(report.into(), without_names.into())));
+                let new = Answer::new(logs.clone(), report.into(), without_names.into());
+                phase.set(Phase::Answer(new.hiding_names_like(answer.as_ref())));
             }
             Ok(Explained::Unknown(lines)) => phase.set(Phase::Unknown(lines)),
             Ok(Explained::Status(summary)) => phase.set(Phase::Status(summary)),
             Err(failure) => {
-                phase.set(Phase::Start);
+                go_back.emit(());
                 dispatch.emit(NoticeAction::Complain(About::Address, failure).into());
             }
         })
@@ -124,7 +160,9 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             <main class="yours" id="yours" tabindex="-1">
                 { match &*phase {
                     Phase::Start => start(&open, &example),
-                    Phase::Reading(files) => html! { <ReadingLogs files={files.clone()} {finished} cancel={again} /> },
+                    Phase::Reading { logs, .. } => html! {
+                        <ReadingLogs files={logs.files.clone()} {finished} cancel={go_back.reform(drop)} />
+                    },
                     Phase::Unknown(lines) => html! {
                         <>
                             <section role="alert">
@@ -138,7 +176,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
                         </>
                     },
                     Phase::Status(summary) => html! { <>{ status::view(&dispatch, summary) }{ start(&open, &example) }</> },
-                    Phase::Answer(given) => html! { <Answered answer={given.clone()} {onchange} {again} /> },
+                    Phase::Answer(given) => html! { <Answered answer={given.clone()} {onchange} {again} add={open} {read} /> },
                 } }
                 if let Some(notice) = &props.notice {
                     <p class="notice" role="status">{ &notice.text }</p>
@@ -179,22 +217,6 @@ fn length(time: Duration) -> String {
 
 /// Asks for logs.
 fn start(open: &Callback<Vec<File>>, example: &Callback<MouseEvent>) -> Html {
-    let choose = |field: &'static str| {
-        Callback::from(move |_: MouseEvent| {
-            if let Some(input) = element(field) {
-                wasm_bindgen::JsCast::unchecked_into::<HtmlInputElement>(input).click();
-            }
-        })
-    };
-    let onchange = {
-        let open = open.clone();
-        Callback::from(move |event: Event| {
-            let files = folders::all_chosen(&event.target_unchecked_into());
-            if !files.is_empty() {
-                open.emit(files);
-            }
-        })
-    };
     let oninput = {
         let open = open.clone();
         Callback::from(move |event: InputEvent| {
@@ -215,9 +237,8 @@ fn start(open: &Callback<Vec<File>>, example: &Callback<MouseEvent>) -> Html {
                 <button type="button" class="button primary" onclick={choose(FILES)}>{ "Choose logs" }</button>
                 <button type="button" class="button" onclick={choose(FOLDER)}>{ "Choose a folder" }</button>
                 <button type="button" class="button" onclick={example}>{ "Show an example" }</button>
-                // Logs have any ending or none, such as `etcd.log.1` and `messages`. So the field accepts all types.
-                <input id={FILES} type="file" multiple=true aria-label="Logs to explain" hidden=true onchange={onchange.clone()} />
-                <input id={FOLDER} type="file" webkitdirectory=true aria-label="Folder to explain" hidden=true {onchange} />
+                { logs::field(open) }
+                <input id={FOLDER} type="file" webkitdirectory=true aria-label="Folder to explain" hidden=true onchange={on_chosen(open)} />
             </div>
             <textarea rows="5" spellcheck="false" aria-label="Log lines" placeholder="Or paste log lines here, or the output of a command such as etcdctl endpoint status" {oninput} />
             <p class="small">{ "Your logs stay on this computer. The page reads them without a server. In a terminal: " }<code>{ "raftarium explain a.log b.log c.log" }</code></p>
