@@ -43,8 +43,8 @@ pub(crate) fn steps(fault: &Fault, situation: &Situation) -> Vec<Step> {
     steps.into_iter().map(|step| Step { untried, ..step }).collect()
 }
 
-/// Returns the way to a new cluster, for one that has no leader. There is none while old data runs after a recovery.
-pub(crate) fn last_resort(situation: &Situation) -> Option<Step> {
+/// Returns the way to a new cluster, for one that has no leader.
+pub(crate) fn last_resort(situation: &Situation) -> Step {
     let cluster = cluster::Cluster::new(&Fault::Down, situation);
-    cluster.returned().is_empty().then(|| referral::last_resort(&cluster, &cluster.lost()))
+    referral::last_resort(&cluster, &cluster.lost())
 }

@@ -91,9 +91,9 @@ pub struct Report {
     /// The way to a new cluster, if the logs end without a leader.
     #[serde(skip)]
     last_resort: Option<Step>,
-    /// Whether servers have started with their data from before a recovery. Even a planned stop needs its steps then.
+    /// Whether the logs show a recovery. Even an answer without a fault needs its steps then.
     #[serde(skip)]
-    runs_old_data: bool,
+    was_recovered: bool,
 }
 
 /// A cause.
@@ -227,7 +227,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     mark_quoted(&mut warnings, main.map(|main| &incidents[main]), &answer, &names);
     // The screen can cut the remedy short, and then shows this step beside it.
     let planned = answer.steps.iter().find(|step| step.is_last_resort).cloned();
-    let last_resort = leaderless.and_then(|situation| planned.or_else(|| remedy::last_resort(&situation)));
+    let last_resort = leaderless.map(|situation| planned.unwrap_or_else(|| remedy::last_resort(&situation)));
     Ok(Report {
         system: cluster.version().map_or_else(|| system.to_string(), |version| format!("{system} {version}")),
         has_seal: system == System::Vault,
@@ -251,7 +251,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         files,
         sources,
         last_resort,
-        runs_old_data: cluster.members.old_data.returned().next().is_some(),
+        was_recovered: cluster.members.recovery.is_some(),
     })
 }
 

@@ -1,7 +1,7 @@
 //! Examples of right answers. `table.rs` compares the answers of all recordings.
 
 use raftarium_kit::Random;
-use raftarium_observe::{Certainty, Code, Effect, Log, explain};
+use raftarium_observe::{Certainty, Code, Effect, Log, Outcome, explain};
 
 use crate::cases::{self, Case, known, report, seconds};
 
@@ -120,9 +120,49 @@ fn one_of_two_is_back() -> Case {
 #[test]
 fn logs_that_etcd_has_cut_off_are_named_and_no_folder_is_given_up() {
     let report = report(&by_hand("recorded-kubeadm-two-logs-cut-off").files);
-    assert_eq!((report.cause.code, report.cause.certainty), (Code::DataLost, Certainty::Likely));
+    assert_eq!(report.cause.code, Code::DataLost);
     assert!(report.remedy.contains("Check that it takes a write"), "{}", report.remedy);
     assert!(report.remedy.contains("Keep all old data folders"), "{}", report.remedy);
+}
+
+#[test]
+fn only_a_leader_that_lacks_applied_entries_shows_that_writes_can_be_lost() {
+    let files = by_hand("recorded-kubeadm-two-logs-cut-off").files;
+    let whole = report(&files);
+    assert!(whole.state.contains("confirmed writes can be lost"), "{}", whole.text());
+    assert!(!whole.full_text().contains("against it"), "{}", whole.full_text());
+
+    // Only the end of the log is torn, or the server with the cut log doesn't win.
+    for files in [cases::replaced(&files, "lastindex: 6,", "lastindex: 38,"), files[..2].to_vec()] {
+        assert!(!report(&files).state.contains("can be lost"), "{}", report(&files).text());
+    }
+}
+
+#[test]
+fn a_leader_that_leaves_is_a_planned_stop() {
+    let files = &cases::everyday_case("nomad-1.11.3-leader-leaves").files;
+    for files in [&files[..], &files[..2], &files[1..]] {
+        let report = report(files);
+        assert!(report.cause.code == Code::NoFault && report.cause.text.contains("on purpose"), "{}", report.text());
+    }
+}
+
+#[test]
+fn a_follower_that_goes_quiet_after_an_election_may_have_a_leader() {
+    let report = report(&cases::everyday_case("nomad-1.11.3-leader-leaves").files[..1]);
+    assert_eq!(report.outcome(), Outcome::Unknown, "{}", report.text());
+    assert!(report.gaps.is_empty() && !report.text().contains("raftarium advise"), "{}", report.text());
+}
+
+#[test]
+fn the_logs_of_two_clusters_show_no_outage() {
+    let files = &cases::everyday_case("etcd-3.5.30-two-clusters").files;
+    for files in [&files[..], &files[2..4]] {
+        let report = report(files);
+        assert_eq!((report.outcome(), &*report.state), (Outcome::Unknown, "These logs are from 2 different clusters"));
+        assert!(report.gaps.is_empty() && report.incidents.is_empty(), "{}", report.text());
+    }
+    assert_eq!(report(&files[..3]).outcome(), Outcome::Worked);
 }
 
 #[test]

@@ -27,6 +27,7 @@ pub(crate) const BY_HAND: &[Archive] = &[
     Archive { name: "by-hand-5.tar.xz", bytes: 20_676, checksum: 832_982_503 },
     Archive { name: "by-hand-6.tar.xz", bytes: 24_588, checksum: 2_623_029_607 },
     Archive { name: "by-hand-7.tar.xz", bytes: 16_712, checksum: 60_941_377 },
+    Archive { name: "by-hand-8.tar.xz", bytes: 37_844, checksum: 1_326_879_802 },
 ];
 
 fn all() -> impl Iterator<Item = &'static Archive<'static>> {

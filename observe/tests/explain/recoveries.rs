@@ -1,20 +1,19 @@
-//! After a recovery, no step starts a server with its old data, and the answer tells if somebody has done so.
+//! The answer reports a recovery, and doesn't judge it. No step starts an old member that the recovered list lacks.
 
 use raftarium_observe::{Outcome, Report};
 
-use crate::cases::{everyday_case, flat, report, with_lines};
+use crate::cases::{everyday_case, flat, replaced, report, with_seed};
 use crate::members::{names, steps, without};
 
-/// The recordings with a recovery. Each has the log that shows it, and the servers with old data at the end.
-const RECOVERIES: [(&str, &str, &[&str]); 8] = [
+/// The recordings with a recovery. Each has the log that shows it, and the old members that its list lacks.
+const RECOVERIES: [(&str, &str, &[&str]); 7] = [
     ("vault-2.0.1-recovered", "s1.log", &["s2", "s3"]),
     ("vault-2.0.1-replaced-recovered", "v4.log", &["v1", "v2", "v3"]),
     ("vault-2.0.1-recovered-old-server", "v4.log", &["v1", "v2", "v3"]),
     ("etcd-3.4.16-restored", "s1.log", &["s2", "s3"]),
     ("etcd-3.4.16-restored-alone", "e1.log", &["e2", "e3"]),
     ("etcd-3.4.16-restored-stopped", "e1.log", &["e2", "e3"]),
-    ("etcd-3.4.16-restored-old-folder", "e1.log", &["e1", "e2", "e3"]),
-    ("etcd-3.4.16-restored-old-cluster", "e1.log", &["e1", "e2", "e3"]),
+    ("etcd-3.4.16-restored-old-folder", "e1.log", &["e2", "e3"]),
 ];
 
 fn assert_stay_off(report: &Report, old: &[&str]) {
@@ -38,14 +37,6 @@ fn no_step_starts_a_server_with_old_data_whichever_other_log_is_missing() {
 }
 
 #[test]
-fn logs_that_begin_with_the_restore_still_show_the_return_of_the_old_folder() {
-    let is_late = |line: &str| line.split_once("2027-01-04T").is_some_and(|(_, time)| time > "18:40:19");
-    let report = report(&with_lines(&everyday_case("etcd-3.4.16-restored-old-folder").files[..1], is_late));
-
-    assert!(report.remedy.starts_with("Stop e1.") && !report.remedy.contains("Start "), "{}", report.full_text());
-}
-
-#[test]
 fn a_server_that_starts_with_its_data_from_before_a_recovery_is_not_unsealed() {
     // Both clusters had the same names and addresses. Here, s2 has a list with three voters, and starts sealed.
     let (_, old) = &everyday_case("vault-2.0.1-replaced-sealed").files[1];
@@ -55,20 +46,63 @@ fn a_server_that_starts_with_its_data_from_before_a_recovery_is_not_unsealed() {
     assert_stay_off(&report(&files), &["s2"]);
 }
 
-#[test]
-fn the_return_of_old_data_comes_first_and_nothing_reassures() {
-    for (name, who) in [
-        ("etcd-3.4.16-restored-old-folder", "e1"),
-        ("etcd-3.4.16-restored-old-cluster", "e1, e2 and e3"),
-        ("vault-2.0.1-recovered-old-server", "v2"),
-    ] {
-        let report = everyday_case(name).report();
-        let (screen, all) = (flat(&report.text()), flat(&report.full_text()));
+/// The recordings in which each old member is in the recovered list, or has joined again.
+const WHOLE: [&str; 7] = [
+    "vault-2.0.1-all-recovered",
+    "vault-2.0.1-all-recovered-two-down",
+    "vault-2.0.1-recovered-quick-rejoin",
+    "consul-1.7.3-all-recovered-new-logs",
+    "etcd-3.5.30-all-restored-two-down",
+    "etcd-3.5.30-restore-undone",
+    "etcd-3.4.16-restored-old-cluster",
+];
 
-        assert_eq!(report.outcome(), Outcome::Failed);
-        assert!(report.state.contains(&format!("{who} started with the old data")), "{screen}");
-        assert!(screen.contains(&format!("1. Stop {who}.")) && report.remedy.contains("cp -a"), "{screen}");
-        assert!(["has a leader", "raftarium advise", "Start "].iter().all(|words| !all.contains(words)), "{all}");
+#[test]
+fn a_recovery_is_a_fact_with_a_general_warning_and_stops_no_server() {
+    let forced = [1147, 1247, 2082, 2083, 3039].map(with_seed);
+    let by_hand = WHOLE.into_iter().chain(RECOVERIES.map(|(name, ..)| name)).map(everyday_case);
+    for case in by_hand.chain(forced) {
+        let (report, text) = (case.report(), flat(&case.report().full_text()));
+
+        assert!(
+            ["recovered by force", "restored from a snapshot"].iter().any(|it| report.state.contains(it)),
+            "{text}"
+        );
+        assert!(text.contains("must not return with its data from before the recovery"), "{text}");
+        assert!(["different data", "can be missing", "one history"].iter().all(|it| !text.contains(it)), "{text}");
+        assert!(steps(report).all(|step| !step.text.starts_with("Stop ")), "{text}");
+    }
+}
+
+#[test]
+fn no_member_of_the_new_cluster_is_kept_off() {
+    let bans = |report: &Report| steps(report).any(|step| step.text.contains(" off, unless"));
+    for case in WHOLE.map(everyday_case) {
+        assert!(!bans(case.report()), "{}", case.report().full_text());
+        assert!(!bans(&report(&case.files[..1])), "{}", report(&case.files[..1]).full_text());
+    }
+}
+
+#[test]
+fn a_common_leader_ends_a_mistaken_restore() {
+    // Without the lines of its empty start, s1 simply finds the leader of s2 and s3 again.
+    let files = replaced(&everyday_case("etcd-3.5.30-restore-undone").files, "\"starting local", "\"restarting local");
+    assert!(!report(&files).full_text().contains(" off, unless"), "{}", report(&files).full_text());
+}
+
+#[test]
+fn members_of_the_recovered_list_are_started_again() {
+    for name in ["vault-2.0.1-all-recovered-two-down", "etcd-3.5.30-all-restored-two-down"] {
+        let report = everyday_case(name).report();
+        assert!(report.state.contains("no leader") && report.remedy.starts_with("Start "), "{}", report.full_text());
+    }
+}
+
+#[test]
+fn a_leader_is_no_good_news_while_the_old_members_go_on() {
+    for case in [2082, 2083, 3039].map(with_seed) {
+        let report = case.report();
+        assert!(report.outcome() != Outcome::Worked && report.state.contains("ran after that"), "{}", report.text());
     }
 }
 

@@ -123,11 +123,16 @@ fn k3s_gets_no_options_of_etcd() {
 }
 
 #[test]
-fn a_forced_server_is_stopped_only_after_the_question_whether_it_should_stay() {
+fn the_old_members_stay_off_only_if_the_forced_cluster_is_wanted() {
     for case in of_kind("forced-cluster") {
         let steps = &case.report().main_incident().expect("an incident").causes[0].steps;
         let stops = steps.iter().any(|step| step.text.starts_with("Stop "));
-        assert!(steps[0].text.contains("on purpose") && !stops, "{}: {}", case.name, text(case.report()));
+        assert!(
+            steps[0].text.contains("off, unless the recovery was a mistake") && !stops,
+            "{}: {}",
+            case.name,
+            text(case.report())
+        );
     }
 }
 

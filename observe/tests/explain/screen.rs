@@ -65,13 +65,7 @@ fn an_answer_that_ends_without_a_leader_names_advise(part: Part) {
         if report.incidents.iter().any(|incident| incident.effect == Effect::NoLeader && incident.to.is_none()) {
             let text = flat(&report.text());
             let needs_backup = text.contains("no server with intact data");
-            // Beside a recovered cluster, another recovery would make a third one.
-            let has_two_clusters = report.state.contains("started with the old data");
-            assert!(
-                text.contains("raftarium advise --voters") || needs_backup || has_two_clusters,
-                "{}: {text}",
-                case.name
-            );
+            assert!(text.contains("raftarium advise --voters") || needs_backup, "{}: {text}", case.name);
         }
     }
 }

@@ -117,7 +117,6 @@ fn the_first_sentence_and_the_outcome_agree() {
 
     let cases = [
         (with_seed(45119), Failed, "At the end of the logs, the servers have different data"),
-        (with_seed(3039), Failed, "At the end of the logs, the servers have different data"),
         (with_seed(26085), Failed, "At the end of the logs, the cluster is stopped"),
         (with_seed(1153), Failed, "At the end of the logs, writes still fail or wait"),
         (with_seed(9009), Unknown, "At the end of the logs, the cluster has a leader, but writes may have failed"),

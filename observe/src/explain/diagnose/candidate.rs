@@ -37,6 +37,8 @@ pub(crate) struct Candidate<'a> {
     pub(crate) hits_all: bool,
     /// Whether it can have stopped the writes, although the timeline shows no outage.
     pub(crate) risks_writes: bool,
+    /// Whether its lines show a leader that lacks committed entries.
+    pub(crate) loses_writes: bool,
     pub(crate) lines: Vec<&'a Record>,
     pub(crate) against: Vec<&'a Record>,
     /// The time that its lines cover, also those that it doesn't quote.
@@ -72,6 +74,7 @@ impl<'a> Candidate<'a> {
             text,
             servers: BTreeSet::new(),
             risks_writes: false,
+            loses_writes: false,
             lines: quoted,
             against: Vec::new(),
             lasts,

@@ -231,13 +231,16 @@ impl<'a> Case<'a> {
     /// Whether a server has left on purpose. The autopilot of Consul and Nomad also removes a server that has died, so
     /// only its goodbye in the gossip shows a purpose.
     pub(super) fn is_planned_departure(&self, server: ServerId) -> bool {
-        let says_goodbye = |line: &Record| match &line.fact {
-            Fact::Left(name) => self.cluster.servers.at_host(name) == Some(server) && !line.has(Phrase::ForcedLeave),
-            _ => false,
-        };
+        let says_goodbye = |line: &Record| self.is_goodbye(server, line);
         let has_autopilot = matches!(self.cluster.system, System::Consul | System::Nomad);
 
         !self.is_member(server) && (!has_autopilot || self.cluster.servers.records().any(says_goodbye))
+    }
+
+    /// Whether a line shows that a server has left the gossip by itself.
+    pub(super) fn is_goodbye(&self, server: ServerId, line: &Record) -> bool {
+        matches!(&line.fact, Fact::Left(name) if self.cluster.servers.at_host(name) == Some(server))
+            && !line.has(Phrase::ForcedLeave)
     }
 
     /// Returns the largest group of members that were out at the same time.

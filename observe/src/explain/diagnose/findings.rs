@@ -2,21 +2,21 @@
 
 use std::collections::BTreeSet;
 
-use super::candidate::Candidate;
+use super::candidate::{Candidate, Proof};
 use super::certainty::{self, Doubt, certainty};
 use super::headline::headline;
 use super::judged::Judged;
 use super::summary::{self, Summary};
 use super::warnings::{self, Warning};
 use super::{all_clear, gravity, situation, unknowns};
-use crate::explain::model::answer::{Certainty, Code};
+use crate::explain::model::answer::{Certainty, Code, Outcome};
 use crate::explain::model::fault::{Fault, Manner, Situation};
 use crate::explain::model::incident::{Diagnosis, Effect, Incident, Rival};
 use crate::explain::model::quote::Quote;
 use crate::explain::model::record::Record;
 use crate::explain::model::server::ServerId;
 use crate::explain::model::step::Step;
-use crate::explain::model::words::with_capitals;
+use crate::explain::model::words::{list, with_capitals};
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::troubles;
 use crate::moment::Duration;
@@ -39,6 +39,11 @@ pub(crate) type Advise = fn(&Fault, &Situation) -> Vec<Step>;
 
 /// Explains a cluster. With `doubts` about the input, nothing is proved.
 pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String], advise: Advise) -> Findings {
+    let separate = cluster.servers.separate_clusters();
+    if !separate.is_empty() {
+        return of_separate_clusters(cluster, files, separate);
+    }
+
     let troubles = troubles::find(cluster);
     let all = Vec::from_iter(troubles.picked.into_iter().map(|trouble| Judged::new(cluster, trouble)));
     let warnings = warnings::list(&cluster.servers, files, &Vec::from_iter(all.iter().flat_map(Judged::explained)));
@@ -67,6 +72,25 @@ pub(crate) fn find(cluster: &Cluster, files: &[String], doubts: &[String], advis
     let open = news.iter().find(|judged| judged.harm.effect == Effect::NoLeader && judged.harm.to.is_none());
     let leaderless = open.map(|open| situation::of(cluster, &open.verdict.cause, serves));
     Findings { summary, incidents, warnings, answer, main, leaderless }
+}
+
+/// Asks for the logs of one cluster. Each of the `lines` has another cluster ID.
+fn of_separate_clusters(cluster: &Cluster, files: &[String], lines: Vec<&Record>) -> Findings {
+    let servers = |line: &&Record| {
+        let id = line.fact.setting("cluster-id");
+        list(cluster.servers.all.iter().filter(|server| server.setting("cluster-id") == id).map(|server| &server.label))
+    };
+    let groups = Vec::from_iter(lines.iter().map(servers)).join(", or only those of ");
+    let summary = Summary::new(Outcome::Unknown, format!("These logs are from {} different clusters", lines.len()));
+
+    let text = "Their cluster IDs differ, and no line connects them. Give the logs of one cluster at a time.";
+    let cause = Candidate::new(Fault::Unknown, Proof::Shown, text.to_owned(), lines);
+    let advise = |_: &Fault, _: &Situation| Vec::new();
+    let mut writer = Writer { cluster, files, doubts: &[], warnings: &[], advise, serves: false, remedies: Vec::new() };
+    let answer = writer.diagnosis(&cause.check(format!("only the logs of {groups}")), Vec::new());
+
+    let warnings = warnings::list(&cluster.servers, files, &[]);
+    Findings { summary, incidents: Vec::new(), warnings, answer, main: None, leaderless: None }
 }
 
 /// Returns the first cause of the main incident. An unknown message of the blamed server comes before a mere symptom.

@@ -36,8 +36,7 @@ pub(super) fn corrected(case: &Case<'_>, verdict: &Verdict<'_>) -> Trouble {
     }
 
     match cause.fault {
-        // Without a line of the others, a forced start can be the recovery after their loss.
-        Fault::Forced | Fault::EmptyMajority if cause.proof == Proof::Shown || !trouble.is_outage() => {
+        Fault::EmptyMajority if cause.proof == Proof::Shown || !trouble.is_outage() => {
             Trouble { effect: Effect::Split, to: None, ..trouble }
         }
         Fault::Damaged if shows_differing_data(cause) => {

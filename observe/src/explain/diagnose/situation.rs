@@ -14,7 +14,7 @@ use crate::explain::model::server::ServerId;
 use crate::explain::model::timing::ROUNDING;
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::states::State;
-use crate::moment::Duration;
+use crate::moment::{Duration, Moment};
 
 /// An empty start this long before the first line of a cause still belongs to it.
 const EMPTY_START: Duration = Duration::seconds(60);
@@ -25,16 +25,19 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
 
     // The unknown writer of stray lines is no further server.
     let known = cluster.servers.ids().filter(|server| !cluster.servers.all[*server].is_unknown);
-    let takes_part = |server: &ServerId| cluster.members.has(*server) && !cluster.members.old_data.is_on(*server);
+    let takes_part = |server: &ServerId| cluster.members.has(*server) && !cluster.members.left_behind.contains(server);
     let known = known.filter(takes_part).take(MOST_SERVERS);
     let mut members: Vec<Member> = known.clone().map(|server| member(cluster, server)).collect();
     for (server, member) in known.zip(&mut members).filter(|(server, _)| affected.contains(server)) {
         let is_back = serves && cause.fault == Fault::Moved && has_port_again(cluster, server, member);
         member.affected = !is_back;
 
-        // An emptied server can catch up by itself. One that has split off never does.
+        // An emptied server can catch up by itself. One that has split off does so only after another empty start.
         let has_caught_up = serves && member.health == Health::Runs;
-        let has_split = matches!(cause.fault, Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster);
+        let since = cause.lasts.map_or(Moment::MAX, |lasts| lasts.end);
+        let is_new =
+            cluster.servers.all[server].between(since, Moment::MAX).iter().any(|line| line.fact == Fact::Empty);
+        let has_split = matches!(cause.fault, Fault::EmptyMajority | Fault::OtherCluster) && !(is_new && has_caught_up);
         if has_split || (cause.fault == Fault::Forgot && !has_caught_up) {
             member.health = Health::BadData;
         }
@@ -64,12 +67,7 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
 
 fn recovery(cluster: &Cluster, affected: &BTreeSet<ServerId>) -> Recovery {
     let describe = |server| Member { affected: affected.contains(&server), ..member(cluster, server) };
-    let old_data = &cluster.members.old_data;
-
-    Recovery {
-        left_behind: old_data.left_behind().take(MOST_SERVERS).map(describe).collect(),
-        returned: old_data.returned().take(MOST_SERVERS).map(describe).collect(),
-    }
+    Recovery { left_behind: cluster.members.left_behind.iter().copied().take(MOST_SERVERS).map(describe).collect() }
 }
 
 /// Returns the servers that have the fault. Two clusters refuse each other alike, so an empty start tells which is new.

@@ -19,6 +19,7 @@ use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::servers::Server;
 use crate::explain::timeline::states::State;
 use crate::explain::timeline::troubles::Trouble;
+use crate::moment::Moment;
 
 const AT_THE_END: &str = "At the end of the logs";
 
@@ -30,7 +31,7 @@ pub(crate) struct Summary {
 }
 
 impl Summary {
-    fn new(outcome: Outcome, state: String) -> Self {
+    pub(super) fn new(outcome: Outcome, state: String) -> Self {
         Self { state, outcome }
     }
 }
@@ -46,21 +47,29 @@ pub(super) fn of(
 ) -> Summary {
     let mut summary = at_the_end(cluster, incidents, skipped, main, answer);
 
-    // A recovery decides which servers may start, so each answer tells of it.
-    if let Some(recovery) = cluster.members.recovery.as_ref().filter(|_| answer != Code::ForcedCluster) {
-        let name = &cluster.servers.all[recovery.server].label;
-        let how = if recovery.fact == Fact::Restored { "restored from a snapshot" } else { "recovered by force" };
-        let returned = Vec::from_iter(cluster.members.old_data.returned());
+    if incidents.iter().flat_map(|incident| incident.verdict.causes()).any(|cause| cause.loses_writes) {
+        let state = summary.state + ", but confirmed writes can be lost";
+        summary = Summary::new(Outcome::Failed, state);
+    }
 
-        // A leader is no good news if it can be that of the old cluster.
-        if returned.is_empty() {
-            summary.state += &format!(", and {name} was {how}");
-        } else {
-            let who = list(labels(cluster, |server| returned.contains(&server)));
-            let state = format!(
-                "{name} was {how}, but then {who} started with the old data, so confirmed writes can be missing"
-            );
-            summary = Summary::new(Outcome::Failed, state);
+    // A recovery decides which servers may start, so each answer tells of it.
+    let Some(recovery) = &cluster.members.recovery else { return summary };
+    let is_alike = |line: &Record| line.fact == recovery.fact && cluster.servers.has_recovered(line);
+    let recovered = labels(cluster, |server| cluster.servers.all[server].records.iter().any(is_alike));
+    let was = if recovered.len() == 1 { "was" } else { "were" };
+    let how = if recovery.fact == Fact::Restored { "restored from a snapshot" } else { "recovered by force" };
+    summary.state += &format!(", and {} {was} {how}", list(recovered));
+
+    // A leader is no good news if it can be that of the old cluster.
+    let ran_later = |server: ServerId| {
+        let later = cluster.servers.all[server].between(recovery.at, Moment::MAX);
+        cluster.members.left_behind.contains(&server) && later.iter().any(|line| !line.fact.describes())
+    };
+    let running = labels(cluster, ran_later);
+    if !running.is_empty() {
+        summary.state += &format!(" without {}, which ran after that", list(running));
+        if summary.outcome == Outcome::Worked {
+            summary.outcome = Outcome::Unknown;
         }
     }
     summary
@@ -186,7 +195,8 @@ fn last_sign(server: &Server) -> Option<&Record> {
         Fact::Unreachable { .. } => line.has(Phrase::VoteRequest),
         _ => line.fact.shows_leader() || line.fact.asks_for_votes(),
     };
-    server.records.iter().filter(is_sign).max_by_key(|line| (line.until, line.place))
+    let last = server.records.iter().filter(is_sign).max_by_key(|line| (line.until, line.place));
+    last.filter(|line| line.fact.shows_leader() || server.quiet_since().is_none())
 }
 
 fn labels(cluster: &Cluster, is_wanted: impl Fn(ServerId) -> bool) -> Vec<&str> {

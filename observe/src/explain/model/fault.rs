@@ -277,13 +277,11 @@ pub(crate) struct Situation {
     pub(crate) recovery: Option<Recovery>,
 }
 
-/// The servers with data from before a recovery. None of them is in [`Situation::members`], so no step starts them.
+/// The result of a recovery.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Recovery {
-    /// Those that are off, as far as the logs show.
+    /// The old members that the recovered list lacks. None of them is in [`Situation::members`], so no step starts them.
     pub(crate) left_behind: Vec<Member>,
-    /// Those that have started with that data since then.
-    pub(crate) returned: Vec<Member>,
 }
 
 impl Situation {

@@ -17,6 +17,8 @@ pub(crate) enum Phrase {
     FailedStart,
     /// Somebody else takes a failed server out of the gossip.
     ForcedLeave,
+    /// etcd starts with `--force-new-cluster`, which makes it the only member.
+    ForcesAlone,
     /// etcd gets a message that only a leader sends.
     FromLeader,
     /// A server of Consul or Nomad joins the gossip.
@@ -65,6 +67,7 @@ impl Phrase {
             Self::FailedRecovery => &["recovery failed"],
             Self::FailedStart => &GIVES_UP,
             Self::ForcedLeave => &["(forced)"],
+            Self::ForcesAlone => &["forcing restart"],
             Self::FromLeader => &["a MsgApp message", "a MsgHeartbeat message", "a MsgSnap message"],
             Self::JoinsGossip => &["EventMemberJoin"],
             Self::Mismatch => &["mismatch"],

@@ -11,17 +11,17 @@ use crate::explain::model::system::System;
 pub(super) const RESUME: &str =
     "Look for a server that should run but doesn't answer: resume its machine or process, or check its network.";
 
+/// The warning after each recovery. The logs can lack some old servers.
+const OLD_DATA: &str = "A server must not return with its data from before the recovery. Such servers can form a second \
+                        cluster, which loses confirmed writes. They may only join with an empty data folder.";
+
 pub(super) fn advise(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
     let is_etcd = cluster.system == System::Etcd;
     let has_names = cluster.members.iter().any(|member| host_name(member).is_some());
 
-    if cluster.was_recovered() && *cluster.fault != Fault::Forced {
-        // Any other remedy could repair the wrong one of two clusters.
-        if !cluster.returned().is_empty() {
-            return damage::old_cluster(plan);
-        }
-        damage::keep_off(plan);
+    if !cluster.left_behind().is_empty() {
+        plan.say(format!("Keep {} off, unless the recovery was a mistake. {OLD_DATA}", names(&cluster.left_behind())));
     }
 
     match *cluster.fault {
@@ -39,7 +39,11 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
 
         Fault::Damaged if cluster.is_corrupt => etcd::corruption(plan),
         Fault::Damaged | Fault::Forgot | Fault::EmptyMajority | Fault::OtherCluster => damage::advise(plan),
-        Fault::Forced => damage::split(plan),
+        Fault::Forced => plan.say(format!(
+            "Check that the cluster has the members that you want. Copy a data folder before you empty it. To add a \
+             member, follow {}.",
+            referral::manual(cluster)
+        )),
 
         Fault::Moved if cluster.serves && cluster.affected().is_empty() => {
             plan.say("The cluster has a leader again. Check that each server listens at its registered address.");
@@ -64,6 +68,10 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         Fault::NoPorts | Fault::NoBuffers | Fault::ConnectionLimit => machine::advise(plan),
         Fault::PortTaken | Fault::Locked | Fault::NoPermission | Fault::NoProgram => machine::advise(plan),
         Fault::OtherVersion | Fault::BadSetting | Fault::FailsToStart => machine::advise(plan),
+    }
+
+    if cluster.was_recovered() && cluster.left_behind().is_empty() {
+        plan.say(OLD_DATA);
     }
 }
 

@@ -46,7 +46,7 @@ impl<'a> Cluster<'a> {
     pub(crate) fn new(fault: &'a Fault, situation: &'a Situation) -> Self {
         let members = &situation.members;
         // Servers that have split off take writes, too.
-        let is_split = matches!(fault, Fault::EmptyMajority | Fault::Forced)
+        let is_split = *fault == Fault::EmptyMajority
             && members.iter().any(|member| member.affected && member.health == Health::BadData);
 
         Self {
@@ -84,14 +84,9 @@ impl<'a> Cluster<'a> {
         self.recovery.is_some()
     }
 
-    /// Returns the servers that are off with their data from before a recovery. They are no members.
+    /// Returns the old members that the recovered list lacks.
     pub(super) fn left_behind(&self) -> Vec<&'a Member> {
         self.recovery.iter().flat_map(|recovery| &recovery.left_behind).collect()
-    }
-
-    /// Returns the servers that have started with their data from before a recovery. They are no members.
-    pub(super) fn returned(&self) -> Vec<&'a Member> {
-        self.recovery.iter().flat_map(|recovery| &recovery.returned).collect()
     }
 
     /// Returns the words for the whole cluster. After a recovery, "all" could be taken to include the old servers.

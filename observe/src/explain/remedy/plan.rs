@@ -16,6 +16,8 @@ use crate::explain::model::system::System;
 const UNLESS_RECOVERED: &str = "Stop here if the cluster has since been recovered by force or from a snapshot: the old \
                                 data would form a second cluster.";
 
+const UNLESS_RECOVERED_AGAIN: &str = "Stop here if the cluster has since been recovered again.";
+
 pub(crate) struct Plan<'a> {
     pub(crate) cluster: &'a Cluster<'a>,
     steps: Vec<Step>,
@@ -163,7 +165,8 @@ impl<'a> Plan<'a> {
         let is_alone = cluster.settings.voters == Some(1);
         let makes_majority = !cluster.serves || 2 * members.len() > cluster.size();
 
-        if makes_majority && !is_alone { UNLESS_RECOVERED } else { "" }
+        let unless = if cluster.was_recovered() { UNLESS_RECOVERED_AGAIN } else { UNLESS_RECOVERED };
+        if makes_majority && !is_alone { unless } else { "" }
     }
 
     /// Starts those of the servers that are down.

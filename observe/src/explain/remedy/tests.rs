@@ -155,8 +155,8 @@ fn broken_law(fault: &Fault, situation: &Situation, steps: &[Step]) -> Option<&'
     let in_data =
         matches!(fault, Fault::Damaged | Fault::Forgot | Fault::EmptyMajority | Fault::Forced | Fault::OtherCluster);
     let lost = count(&|member| member.health == Health::BadData || (in_data && member.affected));
-    let is_split = matches!(fault, Fault::EmptyMajority | Fault::Forced)
-        && count(&|member| member.affected && member.health == Health::BadData) > 0;
+    let is_split =
+        *fault == Fault::EmptyMajority && count(&|member| member.affected && member.health == Health::BadData) > 0;
     let voters = settings.voters.unwrap_or(members.len());
 
     let opening = steps.first()?;
@@ -379,7 +379,7 @@ fn remedies_follow_the_version_and_the_settings() {
         (Fault::Forgot, etcd("3.5.16", "dBB"), "Stop b and c. On b and c, copy", "member remove"),
         (Fault::Damaged, etcd("3.5.16", "BBr"), "--voters a,b,c --down a,b --for etcd", "member remove"),
         (Fault::EmptyMajority, etcd("3.5.16", "BBr"), "Stop a and b. The real data is on c", "member remove"),
-        (Fault::Forced, etcd("3.5.16", "Bdd"), "If not, stop a", "Start"),
+        (Fault::Forced, etcd("3.5.16", "Bdd"), "the members that you want", "Stop"),
         (Fault::Damaged, with("wal-dir", "/wal/", "rBr"), "cp -a /wal/. /wal.copy", "//wal"),
         (Fault::Damaged, with("advertise-client-urls", "https://a:1", "rBr"), "--cacert=CA_FILE", "kubernetes"),
         (Fault::Damaged, situation(INSTALLS[5], "BBr"), "manual of k3s", "advise"),
@@ -477,10 +477,11 @@ fn a_fault_of_servers_that_have_left_gets_no_command() {
 }
 
 #[test]
-fn each_remedy_after_a_recovery_begins_by_keeping_the_old_servers_off() {
+fn each_remedy_after_a_recovery_warns_of_the_old_data() {
     for (install, fault) in INSTALLS.iter().flat_map(|install| FAULTS.iter().map(|fault| (*install, fault))) {
         let steps = steps(fault, &Situation { recovery: Some(Recovery::default()), ..situation(install, "Dr") });
-        assert!(steps[0].text.contains(" off") && !paragraph(&steps).contains("Restart all servers"), "{fault:?}");
+        let remedy = paragraph(&steps);
+        assert!(remedy.contains("must not return") && !remedy.contains("Restart all servers"), "{fault:?}");
     }
 }
 

@@ -12,7 +12,6 @@ use crate::explain::model::system::System;
 /// Whether we have carried out these steps against the cluster's fault.
 pub(super) fn was_carried_out(cluster: &Cluster<'_>, steps: &[Step]) -> bool {
     match (cluster.system, cluster.fault, cluster.manner) {
-        _ if !cluster.returned().is_empty() => false,
         // These steps have nothing to carry out.
         _ if cluster.fault.code() == Code::NoFault || cluster.has_left => true,
         // No kubelet and no k3s have ever taken part, and no history was compacted.

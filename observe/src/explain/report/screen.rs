@@ -97,7 +97,7 @@ impl Report {
         let rival = rival.map(|rival| format!("Also possible: {}", rival.text));
         let doubt = self.files.iter().find_map(Reading::doubt).filter(|doubt| !self.cause.text.contains(doubt));
 
-        [second, rival, doubt].iter().flatten().map(|text| paragraph(text)).collect()
+        String::from_iter([second, rival, doubt].iter().flatten().map(|text| paragraph(text))) + &self.lone_remedy()
     }
 
     fn faults(&self) -> impl Iterator<Item = &Diagnosis> {

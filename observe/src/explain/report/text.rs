@@ -24,7 +24,7 @@ const LONGEST_WORD: usize = WIDTH - 6;
 impl Report {
     /// Returns the whole report as text: every cause with its lines and steps, the other incidents, and the warnings.
     pub fn full_text(&self) -> String {
-        let mut text = self.opening() + &self.proof(&self.lines, self.cause.certainty);
+        let mut text = self.opening() + &self.proof(&self.lines, self.cause.certainty) + &self.lone_remedy();
         for (place, cause) in self.causes().iter().enumerate() {
             if place > 0 {
                 text += &paragraph(&format!("At the same time: {}", cause.text));
@@ -97,10 +97,15 @@ impl Report {
         self.explained_incident().map_or(&[], |main| &main.causes)
     }
 
+    /// Returns the remedy after a recovery, if no incident carries it.
+    pub(super) fn lone_remedy(&self) -> String {
+        if self.was_recovered && self.causes().is_empty() { paragraph(&self.remedy) } else { String::new() }
+    }
+
     /// Whether the steps of a cause are worth printing. A planned stop needs them only while its server is down.
     pub(super) fn needs_steps(&self, cause: &Diagnosis) -> bool {
         let stop_lasts = self.cause.code == Code::NoFault && self.explained_incident().is_some_and(|main| main.lasts);
-        cause.code != Code::NoFault || stop_lasts || self.runs_old_data
+        cause.code != Code::NoFault || stop_lasts || self.was_recovered
     }
 
     /// Returns the incidents that the report's cause isn't about: those that last, then faults before planned stops,

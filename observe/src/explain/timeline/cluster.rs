@@ -58,6 +58,11 @@ impl Cluster {
             history.gaps.retain(|gap| gap.to.is_some());
         }
 
+        // The leaders of two clusters don't follow each other.
+        if !servers.separate_clusters().is_empty() {
+            history.gaps.clear();
+        }
+
         Self {
             history,
             membership: membership(&servers),

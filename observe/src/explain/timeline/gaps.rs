@@ -55,9 +55,16 @@ impl Finder<'_> {
     }
 
     fn without_leaders(&self) -> Option<Gap> {
-        let searches = self.logs().flat_map(|(_, phases)| phases).any(|phase| phase.state == State::Without);
+        let is_search = |phase: &&Phase| phase.state == State::Without;
+        let searchers = Vec::from_iter(self.logs().filter(|(_, phases)| phases.iter().any(|phase| is_search(&phase))));
         let fail = self.logs().next().is_some() && self.logs().all(|(server, phases)| fails_to_start(server, phases));
-        (searches || fail).then_some(Gap { from: None, to: None })
+        let ends = searchers.iter().map(|(server, _)| server.quiet_since()).collect::<Option<Vec<Moment>>>();
+        let Some(ends) = ends.filter(|_| !fail) else { return Some(Gap { from: None, to: None }) };
+
+        // All searches are over. A short one is also part of a first start, or of a planned stop.
+        let start = searchers.iter().flat_map(|(_, phases)| *phases).filter(is_search).map(|phase| phase.from).min()?;
+        let end = ends.into_iter().max()?;
+        (end - start > LONG_SEARCH).then_some(Gap { from: None, to: Some(end) })
     }
 
     /// Returns the outage with which the logs begin. The first election, or a prompt one after a start, ends none.
@@ -156,7 +163,8 @@ impl Finder<'_> {
 
     /// Returns the outage with which the logs end.
     fn after_last(&self, last: Leadership) -> Option<Gap> {
-        let searches = self.history.phases.iter().any(|phases| match last_search(phases) {
+        let searches = self.logs().any(|(server, phases)| match last_search(phases) {
+            Some(search) if search.length() <= LONG_SEARCH && server.quiet_since().is_some() => false,
             Some(search) if last.ended => search.end >= last.to,
             Some(search) => search.end - search.start.max(last.to) > LONG_SEARCH,
             None => false,

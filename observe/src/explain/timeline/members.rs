@@ -14,7 +14,6 @@ mod recovery;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use self::recovery::OldData;
 use crate::explain::model::fact::{Fact, Name};
 use crate::explain::model::meaning::Meaning;
 use crate::explain::model::phrases::Phrase;
@@ -38,7 +37,8 @@ pub(crate) struct Members {
     voters: Option<BTreeSet<ServerId>>,
     /// The last line in which a server began a new cluster from its old data.
     pub(crate) recovery: Option<Record>,
-    pub(crate) old_data: OldData,
+    /// The old members that the recovered list lacks, and that haven't joined again.
+    pub(crate) left_behind: BTreeSet<ServerId>,
 }
 
 impl Members {
@@ -49,8 +49,8 @@ impl Members {
         let mut walk = Walk::new(servers, system);
         lines.into_iter().for_each(|line| walk.read(line));
 
-        let Walk { departures, interruptions, voters, recovery, old_data, .. } = walk;
-        Self { departures, interruptions, voters, recovery: recovery.cloned(), old_data }
+        let Walk { departures, interruptions, voters, recovery, left_behind, .. } = walk;
+        Self { departures, interruptions, voters, recovery: recovery.cloned(), left_behind }
     }
 
     /// Whether a server is a member at the end of the logs. One that still tries to join counts, too.
@@ -92,7 +92,9 @@ struct Walk<'a> {
     removed_ids: BTreeSet<&'a str>,
     voters: Option<BTreeSet<ServerId>>,
     recovery: Option<&'a Record>,
-    old_data: OldData,
+    /// The etcd that was forced to form a new cluster, until it leads.
+    replaying: Option<ServerId>,
+    left_behind: BTreeSet<ServerId>,
 }
 
 impl<'a> Walk<'a> {
@@ -108,15 +110,21 @@ impl<'a> Walk<'a> {
             removed_ids: BTreeSet::new(),
             voters: None,
             recovery: None,
-            old_data: OldData::default(),
+            replaying: None,
+            left_behind: BTreeSet::new(),
         }
     }
 
     fn read(&mut self, line: &'a Record) {
         self.read_about_writer(line);
-        self.watch_old_data(line);
-        if !self.departures.contains_key(&line.server) && !self.old_data.has_returned(line.server) {
+        if !self.departures.contains_key(&line.server) {
+            self.watch_left_behind(line);
             self.read_about_others(line);
+        } else if let Fact::Removed(id) = &line.fact
+            && self.left_behind.contains(&line.server)
+        {
+            // The old cluster can go on, and take the recovered server back under a new ID.
+            self.removed_ids.insert(id);
         }
     }
 
@@ -145,7 +153,7 @@ impl<'a> Walk<'a> {
             }
             Fact::Left(name) => self.servers.at_host(name).into_iter().for_each(|server| self.leave(server, line)),
             Fact::Called { .. } => self.joins_gossip(line).into_iter().for_each(|server| self.reconsider(server, line)),
-            Fact::Reachable(peer) => self.find(peer).into_iter().for_each(|server| self.reach(server, line)),
+            Fact::Reachable(peer) => self.find(peer).into_iter().for_each(|server| self.join(server, line)),
             Fact::Asked { peer, .. } | Fact::Follows { leader: peer, .. } => self.count_on(peer, line),
             // The programs around HashiCorp's library also call servers that are no members.
             Fact::Unreachable { peer, .. }
@@ -174,19 +182,11 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Notes that a member has reached a server. If that server is a member, too, it gets the cluster's data.
-    fn reach(&mut self, server: ServerId, line: &Record) {
-        if !self.is_left_behind(server) {
-            self.join(server, line);
-            self.old_data.renew(server);
-        }
-    }
-
     /// Notes that the writer treats a server as a member. It can have missed a removal, so it undoes none of Raft.
     /// But a server that has only left the gossip still has its vote.
     fn count_on(&mut self, name: &str, line: &Record) {
         let Some(server) = self.find(name) else { return };
-        if !self.changes.contains_key(&server) && !self.is_left_behind(server) && self.is_past_departure(server, line) {
+        if !self.changes.contains_key(&server) && self.is_past_departure(server, line) {
             self.join(server, line);
         }
     }
@@ -200,10 +200,9 @@ impl<'a> Walk<'a> {
     /// Applies a change of Raft's members, unless a newer one is known.
     fn change(&mut self, server: ServerId, line: &Record, apply: fn(&mut Self, ServerId, &Record)) {
         let known = self.known_at(line);
-        if self.changes.get(&server).is_none_or(|changed| *changed <= known) && !self.is_old_news(server, line) {
+        if self.changes.get(&server).is_none_or(|changed| *changed <= known) {
             apply(self, server, line);
             self.changes.insert(server, known);
-            self.note_change(server, line);
         }
     }
 
@@ -240,7 +239,7 @@ impl<'a> Walk<'a> {
             self.emptied.insert(line.server);
         }
         self.forget(line.server, line);
-        self.old_data.renew(line.server);
+        self.left_behind.remove(&line.server);
     }
 
     /// The autopilot also removes the old ID of an emptied server, which still waits to join with its new ID.
@@ -254,7 +253,7 @@ impl<'a> Walk<'a> {
 
     /// Treats a server that has left as one that tries to join.
     fn reconsider(&mut self, server: ServerId, line: &Record) {
-        if self.departures.contains_key(&server) && !self.is_left_behind(server) {
+        if self.departures.contains_key(&server) && !self.left_behind.contains(&server) {
             self.forget(server, line);
         }
     }

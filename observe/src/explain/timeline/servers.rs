@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::explain::model::fact::{Fact, Name};
+use crate::explain::model::fact::{Fact, Name, Role};
+use crate::explain::model::meaning::Meaning;
 use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::{Event, Record};
 use crate::explain::model::server::{ServerId, by_server};
@@ -10,6 +11,9 @@ use crate::explain::model::timing::ROUNDING;
 use crate::explain::read::warnings::Warnings;
 use crate::explain::timeline::aliases::host;
 use crate::moment::{Duration, Moment, Span};
+
+/// A request can wait this long for a leader, and still fail just after the election: `rpc_hold_timeout` is 7 s.
+pub(super) const REQUEST_HELD: Duration = Duration::seconds(10);
 
 /// A server of the cluster.
 #[derive(Clone, Debug, Default)]
@@ -48,6 +52,20 @@ impl Server {
         let start = self.records.partition_point(|record| record.at < from);
         let end = self.records.partition_point(|record| record.at <= to);
         &self.records[start..end.max(start)]
+    }
+
+    /// Returns when a candidate of HashiCorp became a follower again, if its log goes quiet then. Such a follower doesn't
+    /// log its leader, but it would begin another election without one.
+    pub(crate) fn quiet_since(&self) -> Option<Moment> {
+        let mut roles = self.records.iter().rev().filter(|line| matches!(line.fact, Fact::Role { .. }));
+        let last = roles.next().filter(|last| last.fact == Fact::Role { role: Role::Follower, term: None })?;
+
+        let is_quiet = self.between(last.at, Moment::MAX).iter().all(|line| match line.fact {
+            Fact::NoLeader | Fact::Unreachable { .. } => line.until - last.at <= REQUEST_HELD,
+            Fact::Lost { .. } | Fact::Starts | Fact::Crashes | Fact::Sealed => false,
+            _ => true,
+        });
+        (is_quiet && roles.next()?.fact.asks_for_votes()).then_some(last.at)
     }
 
     /// Whether a wanted fact is within `distance` of this time.
@@ -107,6 +125,37 @@ impl Servers {
     pub(crate) fn at_host(&self, address: &str) -> Option<ServerId> {
         let here = self.hosts.get(host(address))?;
         here.first().copied().filter(|_| here.len() == 1)
+    }
+
+    /// Returns the members with which the recovery in this line begins, if the same run of the program shows them.
+    pub(crate) fn recovered_list(&self, recovery: &Record) -> Option<BTreeSet<ServerId>> {
+        let later = self.all[recovery.server].between(recovery.at, Moment::MAX).iter();
+        let mut run = later.take_while(|line| !matches!(line.fact, Fact::Stops | Fact::Crashes | Fact::Killed));
+        let names = match recovery.has(Phrase::ForcesAlone) {
+            true => &[][..],
+            false => run.find_map(|line| match &line.fact {
+                Fact::Voters(names) if recovery.fact == Fact::Restored => Some(names),
+                Fact::Members(names) if recovery.fact == Fact::Forced => Some(names),
+                _ => None,
+            })?,
+        };
+        Some(names.iter().filter_map(|name| self.find(name)).chain([recovery.server]).collect())
+    }
+
+    /// Returns one line for each cluster of etcd, if the logs are from several that have nothing to do with each other.
+    pub(crate) fn separate_clusters(&self) -> Vec<&Record> {
+        let ids = Vec::from_iter(self.all.iter().map(|server| server.setting("cluster-id")));
+        let id = |server: ServerId| ids[server.index()];
+        let connects = |line: &Record| match &line.fact {
+            Fact::OtherCluster(_) | Fact::Says(Meaning::OtherCluster) | Fact::Forced | Fact::Restored => true,
+            Fact::Member { id: peer, .. } | Fact::Unreachable { peer, .. } | Fact::Reachable(peer) => {
+                self.find(peer).and_then(id).zip(id(line.server)).is_some_and(|(other, own)| other != own)
+            }
+            fact => fact.setting("cluster-id").is_some_and(|earlier| Some(earlier) != id(line.server)),
+        };
+
+        let all = BTreeMap::from_iter(self.records().filter_map(|line| Some((line.fact.setting("cluster-id")?, line))));
+        if all.len() < 2 || self.records().any(connects) { Vec::new() } else { all.into_values().collect() }
     }
 
     /// Whether the writer of this line has begun a new cluster from its old data, and didn't fail at once.

@@ -7,15 +7,13 @@
 use crate::explain::model::fact::{Fact, Role};
 use crate::explain::model::record::{Place, Record};
 use crate::explain::model::server::ServerId;
-use crate::explain::timeline::servers::{Server, Servers};
+use crate::explain::timeline::servers::{REQUEST_HELD, Server, Servers};
 use crate::moment::{Duration, Moment, Span};
 
 /// A program that needs longer to start Raft waits for something.
 pub(crate) const START: Duration = Duration::seconds(6);
 /// A server without a leader fails a request at least this often: Consul retries its own sync after up to 30 s.
 const BETWEEN_REQUESTS: Duration = Duration::seconds(40);
-/// A request can wait this long for a leader, and still fail just after the election: `rpc_hold_timeout` is 7 s.
-const REQUEST_HELD: Duration = Duration::seconds(10);
 /// The lines about one change of a role are within this time, also in logs with whole seconds.
 const ONE_CHANGE: Duration = Duration::seconds(1);
 /// A program that goes on for longer after the signal to stop hasn't stopped.
@@ -82,6 +80,8 @@ struct Walk<'a> {
     stop: Option<&'a Record>,
     /// The last failed request, if only such requests say that the server has no leader.
     failed_request: Option<&'a Record>,
+    /// From then on, only requests that have waited since the last election fail.
+    quiet_since: Option<Moment>,
 }
 
 impl<'a> Walk<'a> {
@@ -99,6 +99,7 @@ impl<'a> Walk<'a> {
             started: None,
             stop: None,
             failed_request: None,
+            quiet_since: servers.all[me].quiet_since(),
         }
     }
 
@@ -212,7 +213,7 @@ impl<'a> Walk<'a> {
     /// A request has found no leader. That outweighs all but a recent or a reported election.
     fn fail_request(&mut self, record: &'a Record) {
         let is_believed = match self.now.state {
-            State::Unknown => true,
+            State::Unknown => self.quiet_since.is_none_or(|since| record.at < since),
             State::Leads => !self.was_elected,
             State::Follows(_) => record.at - self.now.from > REQUEST_HELD,
             State::Without => self.failed_request.is_some(),

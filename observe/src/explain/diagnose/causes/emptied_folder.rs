@@ -3,7 +3,8 @@
 //! Evidence: an empty start, after an earlier run in the same log that was part of a cluster. If a majority does so and
 //! elects a leader, the old data is left behind.
 //!
-//! Counter-evidence: the cluster has removed the server. It must then join again without data.
+//! Counter-evidence: the cluster has removed the server, or a recovery has left it behind. It must then join again
+//! without data.
 
 use std::collections::BTreeSet;
 
@@ -26,6 +27,7 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let mut servers = BTreeSet::new();
     for start in starts.filter(|start| !was_removed(case, start)) {
         if let Some(earlier) = had_data(case, start)
+            && !was_left_behind(case, earlier, start)
             && servers.insert(start.server)
         {
             lines.extend([start, earlier]);
@@ -69,6 +71,14 @@ fn had_data<'a>(case: &Case<'a>, empty: &Record) -> Option<&'a Record> {
 fn was_removed(case: &Case<'_>, start: &Record) -> bool {
     let mut changes = case.cluster.membership.iter().filter(|line| !case.is_before(first(start), first(line)));
     changes.any(|line| matches!(&line.fact, Fact::Removed(name) if case.named(name) == Some(start.server)))
+}
+
+/// Whether a recovery without this server can lie between a line of its earlier run and its empty start.
+fn was_left_behind(case: &Case<'_>, earlier: &Record, start: &Record) -> bool {
+    let Some(recovery) = &case.cluster.members.recovery else { return false };
+    let is_between = !case.is_before(first(recovery), first(earlier)) && !case.is_before(first(start), first(recovery));
+
+    is_between && case.cluster.servers.recovered_list(recovery).is_some_and(|listed| !listed.contains(&start.server))
 }
 
 #[cfg(test)]

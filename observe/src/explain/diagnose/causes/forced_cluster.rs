@@ -1,9 +1,9 @@
 //! Somebody forced a server to form a new cluster without the others.
 //!
-//! Evidence: the server says so at its start. It shows a split if another server goes on with the old cluster.
+//! Evidence: the server says so at its start. It is the cause if a server that the new list lacks goes on.
 //!
-//! Counter-evidence: the recovery fails, all servers get the same peers.json, or the outage is much older. After the
-//! loss of a majority, this is the remedy.
+//! Counter-evidence: the recovery fails, the new list has several servers and leaves nobody behind, or the outage is
+//! much older. After the loss of a majority, this is the remedy.
 
 use crate::explain::diagnose::candidate::{Candidate, Proof, writers};
 use crate::explain::diagnose::case::{Case, first, last};
@@ -11,40 +11,33 @@ use crate::explain::model::fact::Fact;
 use crate::explain::model::fault::Fault;
 use crate::explain::model::meaning::Meaning;
 use crate::explain::model::record::Record;
-use crate::explain::model::system::System;
 use crate::moment::{Duration, Span};
 
 /// An operator needs at least this long to answer an outage with a recovery.
 const REACTION: Duration = Duration::seconds(10);
 
 pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
-    let mut lines = case.find(|fact| *fact == Fact::Forced);
-    lines.retain(|line| case.cluster.servers.has_recovered(line));
-    let (&forced, servers) = (lines.first()?, writers(&lines));
+    let forced = case.during().find(|line| line.fact == Fact::Forced && case.cluster.servers.has_recovered(line))?;
 
     let goes_on = |line: &&Record| {
         let is_active =
             matches!(line.fact, Fact::Says(Meaning::Removed) | Fact::Role { .. } | Fact::Unreachable { .. });
-        is_active && !servers.contains(&line.server) && line.at > forced.at
+        is_active && case.cluster.members.left_behind.contains(&line.server) && line.at > forced.at
     };
     let others = Vec::from_iter(case.around().filter(goes_on));
     let removed =
         writers(&Vec::from_iter(others.iter().copied().filter(|line| line.fact == Fact::Says(Meaning::Removed))));
-    let is_recovery = case.is_outage() && case.trouble.start.is_some_and(|start| forced.at - start.latest > REACTION);
-    let is_common = case.cluster.system != System::Etcd && servers.len() >= case.voters().max(2);
+    let is_remedy = case.is_outage() && case.trouble.start.is_some_and(|start| forced.at - start.latest > REACTION);
+    let is_common = case.cluster.servers.recovered_list(forced).is_some_and(|listed| listed.len() > 1);
 
-    let proof = if is_common || (is_recovery && others.is_empty()) {
+    let proof = if others.is_empty() && (is_common || is_remedy) {
         Proof::Hinted
     } else if !removed.is_empty() || others.iter().any(|line| case.is_before(first(forced), last(line))) {
         Proof::Shown
     } else {
         Proof::Implied
     };
-    let mut text = format!(
-        "{} was forced to form a new cluster from its own data, without the others. From then on, they don't share one \
-         history.",
-        case.label(forced.server)
-    );
+    let mut text = format!("{} was forced to form a new cluster from its own data.", case.label(forced.server));
     if !removed.is_empty() {
         text += &format!(" The new cluster has removed {}, and a removed server ends.", case.names(&removed));
     }

@@ -1,6 +1,6 @@
 //! The leader hands over, or somebody stops servers while a majority runs.
 //!
-//! Evidence: a line about the handover or the stop. It explains only the election that follows at once.
+//! Evidence: a line about the handover, the stop or the leave. It explains only the election that follows at once.
 //!
 //! Counter-evidence: a majority is down, or a server stays down without a stop. A server that is stopped again and
 //! again can have a failing liveness probe.
@@ -25,6 +25,7 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let stops = case.find(|fact| *fact == Fact::Stops);
     let handovers = case.find(|fact| *fact == Fact::HandsOver);
     let stopped = writers(&stops);
+    let goodbye = case.leader().and_then(|leader| case.during().find(|line| case.is_goodbye(leader, line)));
     if let Some(repeated) = stopped.iter().find_map(|server| stopped_often(case, *server)) {
         return Some(repeated);
     }
@@ -36,14 +37,17 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
 
     let is_counted = case.knows_voters() || case.is_outage() || case.logs() >= case.voters();
     let lacks_majority = is_counted && case.voters() > 1 && case.lacks_majority();
-    let leader_left = !handovers.is_empty() || case.is_leader_among(&stopped);
+    let leader_left = !handovers.is_empty() || goodbye.is_some() || case.is_leader_among(&stopped);
     let is_only_server =
         case.cluster.servers.count() == 1 && case.absent.iter().all(|absence| absence.away == Away::Stopped);
     if case.is_outage() && (lacks_majority || !leader_left || !(case.is_one_election() || is_only_server)) {
         return None;
     }
 
-    let (mut text, servers, label) = if stopped.is_empty() {
+    let (mut text, servers, label) = if let Some(leader) = case.leader().filter(|_| goodbye.is_some()) {
+        let text = format!("{}, the leader, left the cluster on purpose.", case.label(leader));
+        (text, stopped.into_iter().chain([leader]).collect(), "leaves")
+    } else if stopped.is_empty() {
         let giver = case.cluster.history.before(handovers.first()?.at - MICROSECOND).map(|led| led.leader);
         let name = giver.map_or("The leader", |giver| case.label(giver));
         (format!("{name} gave the leadership to another server on purpose."), BTreeSet::from_iter(giver), "hands over")
@@ -67,7 +71,8 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         }
     }
 
-    let candidate = Candidate::new(fault, proof, text, [stops, handovers].concat()).on(servers).labelled(label);
+    let lines = stops.into_iter().chain(handovers).chain(goodbye);
+    let candidate = Candidate::new(fault, proof, text, lines).on(servers).labelled(label);
     Some(Candidate { hits_all: leader_left, risks_writes, ..candidate })
 }
 

@@ -120,6 +120,13 @@ fn candidate<'a>(case: &Case<'a>, fault: Fault, sentence: &str, mut lines: Vec<&
         _ if ends => Proof::Shown,
         _ => Proof::Implied,
     };
+    if fault == Fault::Damaged
+        && let Some((loss, shown)) = lines.iter().find_map(|line| leads_with_cut_log(case, line))
+    {
+        let candidate = Candidate::new(fault, proof, format!("{loss} {text}"), lines.into_iter().chain(shown));
+        return Some(Candidate { loses_writes: true, ..candidate.on(servers) });
+    }
+
     let against = match fault {
         Fault::Forgot => worked_before(case, line),
         _ if proof == Proof::Implied || hits == Hits::Data => {
@@ -129,6 +136,19 @@ fn candidate<'a>(case: &Case<'a>, fault: Fault, sentence: &str, mut lines: Vec<&
     };
 
     Some(Candidate::new(fault, proof, text, lines).on(servers).against(against))
+}
+
+/// Describes a server that wins an election after this line, although its log lacks entries that it had applied.
+fn leads_with_cut_log<'a>(case: &Case<'a>, line: &Record) -> Option<(String, [&'a Record; 3])> {
+    // A server that follows a leader gets its entries back.
+    let run = case.rest_of_run(line).take_while(|later| !matches!(later.fact, Fact::Follows { .. }));
+    let index = |key| run.clone().find_map(|later| Some((later.fact.setting(key)?.parse::<u64>().ok()?, later)));
+    let ((last, log), (applied, database)) = (index("last-index")?, index("applied-index")?);
+    let wins = run.clone().find(|later| matches!(later.fact, Fact::Role { role: Role::Leader, .. }))?;
+
+    let name = case.label(line.server);
+    let text = format!("{name} won an election with a log that ends at entry {last}, but had applied entry {applied}.");
+    (last < applied).then_some((text, [log, database, wins]))
 }
 
 /// Whether the start got past this line: its Raft ran, or it met another fault.

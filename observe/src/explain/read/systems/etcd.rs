@@ -58,6 +58,7 @@ pub(super) fn read(line: &Line<'_>, facts: &mut Facts) {
     let text = &*line.text;
     if raft(text, facts) || facts.add_plain(text, &PLAIN) || network(line, text, facts) || server(line, text, facts) {
         facts.system = Some(System::Etcd);
+        line.field("cluster-id").into_iter().for_each(|id| facts.setting("cluster-id", &id));
     }
 }
 
@@ -74,6 +75,7 @@ fn raft(text: &str, facts: &mut Facts) -> bool {
             facts.add(Fact::Voters(voters));
         }
         facts.add(Fact::Role { role: Role::Follower, term: number(term) });
+        scan(text, "{}lastindex: {},").into_iter().for_each(|[_, last]| facts.setting("last-index", last));
         return true;
     }
     let Some((me, says)) = text.split_once(' ') else { return false };
@@ -393,9 +395,10 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
         facts.setting("initial-cluster", list);
         return true;
     }
-    for pattern in ["starting member {} in cluster", "restarting member {} in cluster"] {
-        if let Some([me]) = scan(text, pattern) {
+    for pattern in ["starting member {} in cluster {}", "restarting member {} in cluster {}"] {
+        if let Some([me, rest]) = scan(text, pattern) {
             facts.writer = Some(me.into());
+            facts.setting("cluster-id", rest.split(' ').next().unwrap_or(rest));
             facts.facts.extend(text.starts_with("starting").then_some(Fact::Empty));
             return true;
         }
@@ -417,6 +420,16 @@ fn server(line: &Line<'_>, text: &str, facts: &mut Facts) -> bool {
             facts.add(Fact::Member { id, address: address(&addresses) });
         }
         facts.facts.extend(field("added-peer-id").map(Fact::Added));
+        return true;
+    }
+    // A restore gives the members new IDs, and only this line has their addresses.
+    if text == "recovered/added member from store" {
+        let member = field("recovered-remote-peer-id").zip(field("recovered-remote-peer-urls"));
+        facts.facts.extend(member.map(|(id, urls)| Fact::Member { id, address: address(&urls) }));
+        return true;
+    }
+    if text == "restore consistentIndex" {
+        field("index").into_iter().for_each(|index| facts.setting("applied-index", &index));
         return true;
     }
     if let Some([id]) = scan(text, "removed member {} from cluster") {

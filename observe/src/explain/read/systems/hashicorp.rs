@@ -12,7 +12,7 @@ use crate::explain::read::systems::VAULT_STARTS;
 use crate::moment::Duration;
 
 /// The starts of the messages that have no values, with their facts.
-const PLAIN: [(&str, &[Fact]); 23] = [
+const PLAIN: [(&str, &[Fact]); 24] = [
     ("setting up raft bolt store", &[Fact::Starts]),
     ("rqlited starting", &[Fact::Starts]),
     ("security barrier not initialized", &[Fact::Empty]),
@@ -30,6 +30,7 @@ const PLAIN: [(&str, &[Fact]); 23] = [
     ("starting leadership transfer", &[Fact::HandsOver]),
     ("stepping down from active operation", &[Fact::HandsOver]),
     ("stepping down as Leader before shutdown", &[Fact::Leads, Fact::HandsOver]),
+    ("server starting leave", &[Fact::Stops]),
     ("caught signal", &[Fact::Stops]),
     ("received signal", &[Fact::Stops]),
     ("gracefully shutting down", &[Fact::Stops]),
