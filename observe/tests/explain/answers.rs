@@ -141,7 +141,7 @@ fn only_a_leader_that_lacks_applied_entries_shows_that_writes_can_be_lost() {
 #[test]
 fn a_leader_that_leaves_is_a_planned_stop() {
     let files = &cases::everyday_case("nomad-1.11.3-leader-leaves").files;
-    for files in [&files[..], &files[..2], &files[1..]] {
+    for files in [&files[..], &files[..2], &files[1..], &files[2..]] {
         let report = report(files);
         assert!(report.cause.code == Code::NoFault && report.cause.text.contains("on purpose"), "{}", report.text());
     }

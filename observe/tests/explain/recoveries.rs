@@ -84,6 +84,14 @@ fn no_member_of_the_new_cluster_is_kept_off() {
 }
 
 #[test]
+fn a_forced_etcd_that_briefly_follows_the_old_leader_leaves_all_others_behind() {
+    let mut files = with_seed(1247).files.clone();
+    files.retain(|(name, _)| name.contains("972a"));
+    let remedy = report(&files).remedy;
+    assert!(remedy.starts_with("Keep ") && remedy.contains("dcd8") && remedy.contains("eb19"), "{remedy}");
+}
+
+#[test]
 fn a_common_leader_ends_a_mistaken_restore() {
     // Without the lines of its empty start, s1 simply finds the leader of s2 and s3 again.
     let files = replaced(&everyday_case("etcd-3.5.30-restore-undone").files, "\"starting local", "\"restarting local");

@@ -80,7 +80,8 @@ fn objection(cluster: &Cluster, leads: Option<&Record>, warnings: &[Warning]) ->
     let Some(leads) = leads else { return Some("No line shows that the cluster had a leader.".to_owned()) };
 
     let dead = cluster.servers.all.iter().find(|server| ends_with_error(server));
-    let leaderless = cluster.servers.all.iter().find(|server| ends_without_leader(server, leads));
+    let mut members = cluster.servers.iter().filter(|(id, _)| cluster.members.has(*id)).map(|(_, server)| server);
+    let leaderless = members.find(|server| ends_without_leader(server, leads));
     let dead = dead.map(|server| format!("The log of {} ends with an error.", server.label));
     dead.or(leaderless.map(|server| format!("The last requests to {} found no leader.", server.label)))
 }

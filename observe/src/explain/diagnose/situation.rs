@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::explain::diagnose::absence::MOST_SERVERS;
 use crate::explain::diagnose::candidate::Candidate;
 use crate::explain::model::fact::{Fact, Failure};
-use crate::explain::model::fault::{Fault, Health, Member, Recovery, Situation};
+use crate::explain::model::fault::{Fault, Health, Member, Situation};
 use crate::explain::model::meaning::Meaning;
 use crate::explain::model::names::is_id;
 use crate::explain::model::phrases::Phrase;
@@ -50,6 +50,8 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
     let has_folder = members.iter().any(|member| member.settings.contains_key("data-dir"));
     // Nobody can follow steps that use one name for two servers.
     let has_own_names = BTreeSet::from_iter(members.iter().map(|member| &member.name)).len() == members.len();
+    let left_behind = cluster.members.left_behind.iter().copied().take(MOST_SERVERS);
+    let describe = |server| Member { affected: affected.contains(&server), ..member(cluster, server) };
     Situation {
         shows_setup: settings.voters.is_some() && has_own_names && has_folder,
         version: cluster.version(),
@@ -60,14 +62,9 @@ pub(crate) fn of(cluster: &Cluster, cause: &Candidate<'_>, serves: bool) -> Situ
         refused: refused(cluster, cause),
         manner: cause.manner,
         has_left: !affected.is_empty() && !affected.iter().any(takes_part),
-        recovery: cluster.members.recovery.is_some().then(|| recovery(cluster, &affected)),
+        left_behind: cluster.members.recovery.is_some().then(|| left_behind.map(describe).collect()),
         ..Situation::new(cluster.system, members)
     }
-}
-
-fn recovery(cluster: &Cluster, affected: &BTreeSet<ServerId>) -> Recovery {
-    let describe = |server| Member { affected: affected.contains(&server), ..member(cluster, server) };
-    Recovery { left_behind: cluster.members.left_behind.iter().copied().take(MOST_SERVERS).map(describe).collect() }
 }
 
 /// Returns the servers that have the fault. Two clusters refuse each other alike, so an empty start tells which is new.

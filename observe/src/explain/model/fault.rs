@@ -273,15 +273,8 @@ pub(crate) struct Situation {
     pub(crate) manner: Option<Manner>,
     /// Whether all servers with the fault have left the cluster.
     pub(crate) has_left: bool,
-    /// `None` unless somebody has forced or restored a new cluster.
-    pub(crate) recovery: Option<Recovery>,
-}
-
-/// The result of a recovery.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Recovery {
-    /// The old members that the recovered list lacks. None of them is in [`Situation::members`], so no step starts them.
-    pub(crate) left_behind: Vec<Member>,
+    /// After a recovery, the old members that its list lacks. They aren't in `members`, so no step starts them.
+    pub(crate) left_behind: Option<Vec<Member>>,
 }
 
 impl Situation {
@@ -299,7 +292,7 @@ impl Situation {
             refused: BTreeSet::new(),
             manner: None,
             has_left: false,
-            recovery: None,
+            left_behind: None,
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
 use super::shell::Word;
-use crate::explain::model::fault::{Fault, Health, Manner, Member, Recovery, Situation};
+use crate::explain::model::fault::{Fault, Health, Manner, Member, Situation};
 use crate::explain::model::incident::Settings;
 use crate::explain::model::names::THIS_SERVER;
 use crate::explain::model::release::Release;
@@ -38,7 +38,7 @@ pub(crate) struct Cluster<'a> {
     pub(super) manner: Option<Manner>,
     pub(super) shows_setup: bool,
     pub(super) has_left: bool,
-    recovery: Option<&'a Recovery>,
+    left_behind: Option<&'a [Member]>,
     release: Release,
 }
 
@@ -62,7 +62,7 @@ impl<'a> Cluster<'a> {
             manner: situation.manner,
             shows_setup: situation.shows_setup,
             has_left: situation.has_left,
-            recovery: situation.recovery.as_ref(),
+            left_behind: situation.left_behind.as_deref(),
             release: Release::new(situation.system, situation.version.as_deref()),
         }
     }
@@ -81,12 +81,12 @@ impl<'a> Cluster<'a> {
     }
 
     pub(super) fn was_recovered(&self) -> bool {
-        self.recovery.is_some()
+        self.left_behind.is_some()
     }
 
     /// Returns the old members that the recovered list lacks.
     pub(super) fn left_behind(&self) -> Vec<&'a Member> {
-        self.recovery.iter().flat_map(|recovery| &recovery.left_behind).collect()
+        self.left_behind.unwrap_or_default().iter().collect()
     }
 
     /// Returns the words for the whole cluster. After a recovery, "all" could be taken to include the old servers.

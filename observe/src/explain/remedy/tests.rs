@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
 use crate::explain::model::fact::Failure;
-use crate::explain::model::fault::{Health, Manner, Member, Recovery};
+use crate::explain::model::fault::{Health, Manner, Member};
 use crate::explain::model::incident::Settings;
 use crate::explain::model::system::System;
 use crate::explain::report::steps::{paragraph, text};
@@ -479,7 +479,7 @@ fn a_fault_of_servers_that_have_left_gets_no_command() {
 #[test]
 fn each_remedy_after_a_recovery_warns_of_the_old_data() {
     for (install, fault) in INSTALLS.iter().flat_map(|install| FAULTS.iter().map(|fault| (*install, fault))) {
-        let steps = steps(fault, &Situation { recovery: Some(Recovery::default()), ..situation(install, "Dr") });
+        let steps = steps(fault, &Situation { left_behind: Some(Vec::new()), ..situation(install, "Dr") });
         let remedy = paragraph(&steps);
         assert!(remedy.contains("must not return") && !remedy.contains("Restart all servers"), "{fault:?}");
     }

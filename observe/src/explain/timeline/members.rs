@@ -92,7 +92,7 @@ struct Walk<'a> {
     removed_ids: BTreeSet<&'a str>,
     voters: Option<BTreeSet<ServerId>>,
     recovery: Option<&'a Record>,
-    /// The etcd that was forced to form a new cluster, until it leads.
+    /// The etcd that was forced to form a new cluster, until it leads or starts again.
     replaying: Option<ServerId>,
     left_behind: BTreeSet<ServerId>,
 }

@@ -4,7 +4,7 @@
 //! Logs show neither which data a server has, nor which cluster the operator wants to keep. So nothing here judges that.
 
 use super::Walk;
-use crate::explain::model::fact::Fact;
+use crate::explain::model::fact::{Fact, Role};
 use crate::explain::model::phrases::Phrase;
 use crate::explain::model::record::Record;
 use crate::explain::model::timing::ROUNDING;
@@ -38,9 +38,11 @@ impl<'a> Walk<'a> {
     /// Notes what a member's line says about the servers that are left behind.
     pub(super) fn watch_left_behind(&mut self, line: &Record) {
         match (&line.fact, self.replaying) {
-            // A forced etcd first repeats the old members, which can answer it, and then removes them.
+            // A forced etcd first repeats the old members, which can even lead it, and then removes them.
             (Fact::Removed(id), Some(forced)) if forced == line.server => self.left_behind.extend(self.find(id)),
-            (fact, Some(forced)) if forced == line.server && fact.shows_leader() => self.replaying = None,
+            (Fact::Role { role: Role::Leader, .. } | Fact::Starts, Some(forced)) if forced == line.server => {
+                self.replaying = None
+            }
             // A member reaches only servers of its own cluster.
             (Fact::Reachable(peer), None) => _ = self.find(peer).map(|server| self.left_behind.remove(&server)),
             // A start can print an old list from the disk, so a list counts only once its cluster has a leader.
