@@ -365,7 +365,7 @@ impl UntypedOptions {
                 tracing::error!("{id}: {error}");
             }
             listening.close();
-            server.end(result.as_ref().err().unwrap_or(&Error::Stopped("somebody asked for it".into())));
+            server.end(&result);
             ender.0.end.set(result);
         })?;
         Ok(handle)

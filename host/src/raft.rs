@@ -234,8 +234,8 @@ impl<M: StateMachine> Raft<M> {
         call
     }
 
-    /// Stops the server: it hands over its leadership, and ends. When the returned call is ready, the folder and the address
-    /// are free.
+    /// Stops the server: it hands over its leadership, takes a snapshot if it can, and ends. When the returned call is ready,
+    /// the folder and the address are free.
     pub fn stop(&self) -> Call<()> {
         self.handle.stop()
     }

@@ -35,6 +35,7 @@ pub(crate) mod notices;
 mod problems;
 mod proposals;
 pub(crate) mod rebuild;
+mod replay;
 mod replies;
 mod report;
 pub(crate) mod roster;
@@ -74,6 +75,7 @@ use self::members::Joins;
 use self::notices::{Notice, Notices};
 use self::problems::Symptoms;
 use self::rebuild::{RebuildCall, Rebuilds};
+use self::replay::Replay;
 use self::replies::{Asker, Replies};
 use self::roster::Roster;
 use self::saving::{Saver, Saving};
@@ -184,8 +186,9 @@ pub(crate) struct Server {
     node: RecordedNode,
     disk: Sender<Task>,
     applier: Sender<Job>,
-    /// The threads of the state machine and of the disk.
-    threads: [Thread<()>; 2],
+    /// `None` after its end.
+    applier_thread: Option<Thread<Option<Applier>>>,
+    disk_thread: Thread<()>,
     background: Background,
     links: Arc<Links>,
     shared: Arc<Shared>,
@@ -279,6 +282,7 @@ impl Server {
             last_entry: EntryId::ZERO,
             last_at_start: node.log().last().index,
             progress: Arc::clone(&progress),
+            replay: Replay::new(storage.evidence(), service.version),
             halted: None,
             replaced: 0,
             watchers: Arc::clone(&watchers),
@@ -314,7 +318,8 @@ impl Server {
             node: RecordedNode::new(node, parts.flight, clock.now())?,
             disk,
             applier,
-            threads: [states, writes],
+            applier_thread: Some(states),
+            disk_thread: writes,
             background,
             links,
             shared,
@@ -392,7 +397,7 @@ impl Server {
         if self.has_lost_applier {
             return Err("the state machine has panicked".into());
         }
-        if self.threads[0].has_ended() {
+        if self.applier_thread.as_ref().is_none_or(Thread::has_ended) {
             // Its last input can name the entry, and is taken before the next maintenance.
             self.has_lost_applier = true;
             return Ok(());

@@ -18,17 +18,18 @@
 //! Each start writes a new log. After a failed sync, the system can still return data that is not on the disk, and a
 //! later sync does not save it. The new log makes all data durable that the server has read.
 
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, NodeId, Persist, ReceivedChunk};
+use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, LogIndex, NodeId, Persist, ReceivedChunk};
 use serde::{Deserialize, Serialize};
 
 use crate::error::Result;
 use crate::state::any::DecodeState;
-use crate::state::spool;
+use crate::state::spool::{self, Spool};
 use crate::storage::background::Background;
+use crate::storage::evidence::EvidenceFile;
 use crate::storage::log_file::{Corrupt, Found, LogFile};
 use crate::storage::progress::Progress;
 use crate::storage::snapshot_file::Snapshot;
@@ -37,6 +38,7 @@ use crate::sys::{self, File, files, system};
 pub(crate) mod background;
 pub(crate) mod backup;
 pub(crate) mod disk;
+pub(crate) mod evidence;
 mod last_applied;
 pub(crate) mod log_file;
 #[cfg(test)]
@@ -63,6 +65,8 @@ const LAST_APPLIED: &str = "last-applied";
 pub(crate) const CONFLICT: &str = "conflict";
 /// The name of the file with the members that have lost data.
 pub(crate) const LOST_DATA: &str = "lost-data";
+/// The name of the file with the newest hash of the state.
+pub(crate) const HASH: &str = "hash";
 /// The name of the file that isn't empty while the state is an unconfirmed copy of a leader's.
 pub(crate) const COPIED: &str = "copied";
 /// The name of the file with the entries that the cluster has skipped.
@@ -88,6 +92,7 @@ pub(crate) struct Storage {
     boot: Boot,
     log: LogFile,
     progress: Arc<Progress>,
+    evidence: Arc<EvidenceFile>,
     /// The last entry before the log.
     base: EntryId,
     /// The newest complete snapshot, and the last entry that it covers.
@@ -110,6 +115,8 @@ impl Storage {
             return Err(format!("{}: {id} exists already", dir.display()).into());
         }
         files::create_folder(dir)?;
+        // The hash of an earlier server in this folder says nothing about the new log.
+        remove_where(dir, None, |name| name == HASH)?;
         start_log(dir, id, Boot(0), state)?;
         Ok(())
     }
@@ -159,9 +166,9 @@ impl Storage {
             sys::spawn("raft-read", move || (base != EntryId::ZERO).then(|| read_snapshot(&path, decode)).transpose())?;
         // These files may have filled the disk.
         remove_where(dir, None, |name| ["incoming", spool::NAME].contains(&name) || is_incomplete(name))?;
-        // A crash between the two files must not make this one look old.
+        // The log comes last, so that a crash or a failure doesn't make the other files look old.
         let progress = Progress::start(dir, boot, &mut state);
-        let log = start_log(dir, id, boot, &state);
+        let log = start_log_after(dir, id, boot, &state, || EvidenceFile::start(dir, boot, &state).map(Arc::new));
         let (snapshot, machine) = match reading.join().ok_or(
             "`migrate` or `Deserialize` has panicked at the snapshot. Start the earlier program, or a corrected one",
         )? {
@@ -169,9 +176,25 @@ impl Storage {
             Ok(None) => (None, Ok(None)),
             Err(error) => (None, Err(*error.downcast::<Corrupt>()?)),
         };
-        let (log, progress) = (log?, Arc::new(progress?));
-        let storage =
-            Self { dir: dir.into(), id, boot, log, progress, base, snapshot, incoming: None, background, _locks };
+        let ((log, evidence), progress) = (log?, Arc::new(progress?));
+
+        // The hashed entry was applied, so it is committed. The replay reaches it even without a leader.
+        let hashed = evidence.at_start.map_or(LogIndex::ZERO, |evidence| evidence.entry.index);
+        state.hard_state.commit = state.hard_state.commit.max(hashed);
+
+        let storage = Self {
+            dir: dir.into(),
+            id,
+            boot,
+            log,
+            progress,
+            evidence,
+            base,
+            snapshot,
+            incoming: None,
+            background,
+            _locks,
+        };
         storage.remove_obsolete()?;
         Ok((storage, state, machine))
     }
@@ -182,6 +205,10 @@ impl Storage {
 
     pub(crate) fn progress(&self) -> Arc<Progress> {
         Arc::clone(&self.progress)
+    }
+
+    pub(crate) fn evidence(&self) -> Arc<EvidenceFile> {
+        Arc::clone(&self.evidence)
     }
 
     pub(crate) const fn boot(&self) -> Boot {
@@ -221,6 +248,23 @@ impl Storage {
         files::sync_folder(&path)?;
         self.use_snapshot(snapshot)?;
         Ok(true)
+    }
+
+    /// Does a whole compaction on this thread, at the end of a server. It takes the place of a compaction that the stop has
+    /// interrupted, whose thread must have ended.
+    pub(crate) fn compact_at_stop(&mut self, start: &DurableState, state: &Spool) -> Result<()> {
+        if self.snapshot(start.base).is_some() {
+            return Ok(());
+        }
+        // A second beginning at the same entry would overwrite the previous log.
+        if !self.is_compacting(start.base) {
+            self.begin_compaction(start)?;
+        }
+
+        let path = snapshot_path(&self.dir, start.base).with_extension("new");
+        // On a full disk, the incomplete file would take the last space.
+        let snapshot = snapshot_file::write(&path, state, None).inspect_err(|_| _ = system().remove(&path))?;
+        self.end_compaction(start.base, snapshot).map(drop)
     }
 
     /// Stores a chunk of a leader's snapshot.
@@ -364,13 +408,25 @@ fn is_of_compaction(name: &str) -> bool {
 }
 
 fn start_log(dir: &Path, id: NodeId, boot: Boot, state: &DurableState) -> Result<LogFile> {
+    start_log_after(dir, id, boot, state, || Ok(())).map(|(log, ())| log)
+}
+
+/// Starts a log, if `prepare` succeeds. A full disk gets the same advice in both steps.
+fn start_log_after<T>(
+    dir: &Path,
+    id: NodeId,
+    boot: Boot,
+    state: &DurableState,
+    prepare: impl FnOnce() -> io::Result<T>,
+) -> Result<(LogFile, T)> {
     let DurableState { hard_state, base, membership, entries, applied: _ } = state;
     let record = postcard::to_allocvec(&(id, boot, hard_state, base, membership, entries))?;
-    LogFile::create(&dir.join("log"), &record).map_err(|error| {
+    let started = prepare().and_then(|prepared| Ok((LogFile::create(&dir.join("log"), &record)?, prepared)));
+    started.map_err(|error| {
         if error.kind() != ErrorKind::StorageFull {
             return error.into();
         }
-        let kib = record.len().div_ceil(1 << 10) + 8;
+        let kib = record.len().div_ceil(1 << 10) + 12;
         format!("{}: {error}. A new log needs {kib} KiB of free space. Delete no file of this folder", dir.display())
             .into()
     })

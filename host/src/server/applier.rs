@@ -11,6 +11,7 @@ use raftarium_core::{Entry, EntryId, Instant, LogIndex};
 use super::audit::{self, Hashed};
 use super::awaiting_apply::{AwaitingApply, Ticket, Waiting};
 use super::condition::{Event, Halt};
+use super::replay::Replay;
 use super::replies::{Asker, Replies};
 use super::saving::Saving;
 use super::service::Service;
@@ -75,6 +76,7 @@ pub(super) struct Applier {
     /// The last entry in the log at the start. An earlier process may have ended in one of these entries.
     pub(super) last_at_start: LogIndex,
     pub(super) progress: Arc<Progress>,
+    pub(super) replay: Replay,
     /// The failure of the server, as of the current job.
     pub(super) halted: Option<String>,
     /// The number of snapshots that have replaced the state.
@@ -89,15 +91,19 @@ pub(super) struct Applier {
 }
 
 impl Applier {
-    /// Ends when the sender of the jobs is dropped, or after it has reported an end of the server.
-    pub(super) fn run(&mut self, queue: &Receiver<Job>) {
+    /// Ends when the sender of the jobs is dropped, or after it has reported an end of the server. Only in the first
+    /// case is the state still of use, and the applier returns itself.
+    pub(super) fn run(mut self, queue: &Receiver<Job>) -> Option<Self> {
         if let Err(end) = queue.iter().try_for_each(|job| self.work(job)) {
             self.report(*end);
+            return None;
         }
+        Some(self)
     }
 
     fn work(&mut self, job: Job) -> Result<(), Box<Input>> {
         match job {
+            Job::Read(_) | Job::Save(_) if self.replay.is_unchecked() => self.replay.postpone(job),
             Job::Apply(batch) => self.apply(batch)?,
             Job::Replace(last, state) => self.replace(last, state)?,
             Job::RefuseSkip(index) => self.succeed(index)?,
@@ -106,7 +112,7 @@ impl Applier {
             Job::Read(tickets) => tickets.into_iter().for_each(|ticket| self.read(ticket)),
             Job::Save(saving) => self.save(saving),
         }
-        Ok(())
+        self.replay.take_postponed().into_iter().try_for_each(|job| self.work(job))
     }
 
     fn succeed(&self, last: LogIndex) -> Result<(), Box<Input>> {
@@ -117,6 +123,7 @@ impl Applier {
 
     fn replace(&mut self, last: LogIndex, state: Result<Box<dyn AnyState>, String>) -> Result<(), Box<Input>> {
         self.replaced += 1;
+        self.replay.abandon();
         self.succeed(last)?;
         let result = match state {
             Ok(state) => {
@@ -151,9 +158,13 @@ impl Applier {
         }
     }
 
-    /// Hashes the state. During an upgrade, the programs have different states.
+    /// Whether a hash of the state says anything. During an upgrade, the programs have different states.
+    pub(super) fn may_hash(&self) -> bool {
+        self.halted.is_none() && !self.replay.is_unchecked() && self.state.version() == self.service.version
+    }
+
     fn hash(&self, occasion: Occasion) {
-        if self.halted.is_some() || self.state.version() != self.service.version {
+        if !self.may_hash() {
             return;
         }
         // `compare` waits for a mark, unless the mark was in the log before this server started.
@@ -164,12 +175,14 @@ impl Applier {
 
         let (index, replaced, shared, inputs) =
             (self.last, self.replaced, Arc::clone(&self.shared), self.inputs.clone());
+        let keep = self.hash_keeper();
         self.with_state(move |state| {
             let began = Clock::start();
             let digest = catch_panic(|| state.digest());
             shared.hash_budget.locked().end(began.elapsed());
 
             let Ok(Ok(digest)) = digest else { return };
+            keep(digest.content);
             shared.values.store(digest.values, Ordering::Relaxed);
             _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.content, replaced }));
             if occasion == Occasion::Mark {
@@ -195,8 +208,8 @@ impl Applier {
                 },
             };
 
-            // The encoding of the following answers depends on it.
-            if self.state.uses_names() != self.shared.uses_names() {
+            // A switch takes effect at its entry, wherever the batch ends. The encoding of the following answers depends on it.
+            if self.state.uses_names() != self.shared.uses_names() || self.state.version() != self.shared.version() {
                 self.shared.note(&*self.state, self.last);
             }
 
@@ -204,6 +217,7 @@ impl Applier {
             let outcome = step.and_then(|step| self.finish(index, step));
             if outcome.is_some() {
                 self.last_entry = entry.id;
+                self.check_replay(skip);
             }
             outcomes.extend(waiters.next_if(|(awaited, _)| *awaited == index).map(|(_, waiter)| (waiter, outcome)));
 
@@ -298,6 +312,7 @@ impl Applier {
 
     pub(super) fn halt(&mut self, halt: Halt) {
         tracing::error!("this server applies no more entries: {halt}");
+        self.replay.abandon();
         self.shared.notify(Event::Halted(halt));
         self.halted = self.shared.failure();
         self.watchers.end_all(&Error::Stopped(self.halted.as_deref().unwrap_or_default().into()));

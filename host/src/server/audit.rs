@@ -80,7 +80,7 @@ pub(crate) struct Audit {
     /// The last entry after which a majority had this server's state.
     confirmed: LogIndex,
     /// The number of snapshots that were installed, and of those that the state machine has taken.
-    installed: u64,
+    pub(super) installed: u64,
     replaced: u64,
     /// The last applied entry, and the time of the next hash if no other one comes.
     idle: (LogIndex, Instant),

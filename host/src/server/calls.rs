@@ -554,6 +554,7 @@ impl Server {
         if let Some(why) = self.shared.failure() {
             std::mem::take(reading)
                 .into_values()
+                .chain(untimed.drain(..))
                 .for_each(|read| (read.reader)(Err(Error::Stopped(why.as_str().into()))));
         }
     }

@@ -11,6 +11,7 @@ use crate::encoding::{Encoding, Oldest};
 use crate::error::catch_panic;
 use crate::state::frozen::Detail;
 use crate::state::spool::Spool;
+use crate::sys::channel;
 
 /// Gets the index of the last entry, and the encoded state after it. The state was read back.
 pub(crate) type Saver = Box<dyn FnOnce(Result<(LogIndex, Spool), String>) + Send>;
@@ -40,6 +41,22 @@ impl Saving {
 }
 
 impl Applier {
+    /// Saves the state after the end of the server's loop, and waits for the result.
+    pub(super) fn save_at_stop(&mut self, oldest: Oldest) -> Result<Spool, String> {
+        let (inputs, queue) = channel::unbounded();
+        self.inputs = inputs.clone();
+        let mut saving = Saving::new(oldest, Box::new(move |saved| _ = inputs.send(Input::Saved(saved))));
+        loop {
+            self.save(saving);
+            self.background.stop();
+            match queue.try_recv() {
+                Ok(Input::SaveAgain(next)) => saving = next,
+                Ok(Input::Saved(saved)) => return saved.map(|(_, state)| state),
+                _ => return Err("the background thread has panicked".into()),
+            }
+        }
+    }
+
     /// Encodes the state in the next encoding, and reads it back on another thread.
     pub(super) fn save(&self, mut saving: Saving) {
         if self.state.uses_names() && saving.oldest != Oldest::WithNames {

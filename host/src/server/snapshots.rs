@@ -251,12 +251,16 @@ impl Server {
                 return tracing::error!("{}: the log keeps growing, because {failure}", self.node.id());
             }
         };
-        // In the meantime, a leader's snapshot may have replaced the log up to a later entry.
-        let term = self.node.log().term_at(last).filter(|_| last > self.node.log().snapshot().index);
-        if let Some((term, membership)) = term.zip(self.node.membership_at(last).cloned()) {
+        if let Some(start) = self.compacted_log(last) {
             self.snapshots.is_writing = true;
-            self.send_to_disk(Task::Compact(self.log_after(EntryId::new(last, term), membership), state));
+            self.send_to_disk(Task::Compact(start, state));
         }
+    }
+
+    /// Returns the log that follows a new snapshot up to `last`. `None` if another snapshot already covers this entry.
+    pub(super) fn compacted_log(&self, last: LogIndex) -> Option<DurableState> {
+        let term = self.node.log().term_at(last).filter(|_| last > self.node.log().snapshot().index)?;
+        Some(self.log_after(EntryId::new(last, term), self.node.membership_at(last)?.clone()))
     }
 
     /// Returns the state for a new log that starts after `base`.

@@ -31,6 +31,8 @@ pub(crate) trait AnyState: Send {
     fn time(&self) -> Instant;
     fn version(&self) -> u32;
     fn uses_names(&self) -> bool;
+    /// Whether the state comes from a snapshot, or has had a command.
+    fn has_history(&self) -> bool;
     fn limits(&self) -> &SessionLimits;
     /// Returns the position after the last applied entry.
     fn at(&self, index: LogIndex) -> At;
@@ -56,6 +58,10 @@ impl<M: StateMachine> AnyState for State<M> {
 
     fn uses_names(&self) -> bool {
         self.uses_names
+    }
+
+    fn has_history(&self) -> bool {
+        self.has_history
     }
 
     fn limits(&self) -> &SessionLimits {

@@ -1,6 +1,7 @@
 //! The thread that writes the files, so that the node never waits for a disk.
 
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use std::io;
 use std::time::Duration;
 
@@ -36,6 +37,8 @@ pub(crate) enum Task {
     File(&'static str, Vec<u8>),
     /// Replaces the file `skipped`, and reports that.
     Skipped(BTreeMap<LogIndex, Skip>),
+    /// Takes this last snapshot, and then stops.
+    CompactAndStop(DurableState, Spool),
     Stop,
 }
 
@@ -92,6 +95,10 @@ pub(crate) fn start(
     Ok((tasks, thread))
 }
 
+pub(crate) fn warn_of_no_snapshot(id: NodeId, why: &dyn Display) {
+    tracing::warn!("{id} stops without a new snapshot, so the next start applies its log again: {why}");
+}
+
 impl Disk {
     /// Returns when the server stops.
     fn run(&mut self, queue: &Receiver<Task>) -> Result<()> {
@@ -109,7 +116,7 @@ impl Disk {
                     let (path, base, tasks) = (self.storage.begin_compaction(&start)?, start.base, self.tasks.clone());
                     let background = self.background.clone();
                     self.background.run(move || {
-                        let written = snapshot_file::write(&path, &state, &background);
+                        let written = snapshot_file::write(&path, &state, Some(&background));
                         let _ = tasks.send(Task::SnapshotWritten(base, written));
                     });
                 }
@@ -139,6 +146,15 @@ impl Disk {
                 Task::Skipped(skipped) => {
                     self.storage.keep_file(SKIPPED, skips::file(&skipped).as_bytes())?;
                     (self.report)(Report::Skipped(skipped));
+                }
+                Task::CompactAndStop(start, state) => {
+                    // An earlier compaction may still write the same file.
+                    self.background.stop();
+                    // After a failure, the content of the disk is unknown, so the log isn't noted as complete.
+                    self.storage.progress().sync();
+                    let compacted = self.storage.compact_at_stop(&start, &state);
+                    compacted.inspect_err(|why| warn_of_no_snapshot(self.storage.id(), why))?;
+                    return self.storage.close();
                 }
                 Task::Stop => return self.storage.close(),
             }

@@ -104,7 +104,7 @@ impl Server {
                 }
                 1 | 2 if compaction.is_some() => {
                     let (base, path) = compaction.take().expect("just checked");
-                    let snapshot = snapshot_file::write(&path, &machine(base).into(), &self.background)?;
+                    let snapshot = snapshot_file::write(&path, &machine(base).into(), Some(&self.background))?;
                     storage.end_compaction(self.next.id(base), snapshot)?;
                 }
                 3 => self.install(&mut storage, base)?,
@@ -112,7 +112,17 @@ impl Server {
             }
             self.acknowledged = self.next.clone();
         }
-        if self.dice.one_in(2) { storage.close() } else { Ok(()) }
+        if self.dice.one_in(2) { self.stop(&mut storage) } else { Ok(()) }
+    }
+
+    /// Takes the snapshot of a graceful stop. An unfinished compaction can end with the same entry, or with an earlier one.
+    fn stop(&mut self, storage: &mut Storage) -> Result<()> {
+        let (base, last) = (usize::try_from(storage.base.index.0).expect("small"), self.next.entries.len());
+        let applied = self.dice.choose(&[base, last]);
+        if applied > 0 {
+            storage.compact_at_stop(&self.next.after(applied), &machine(applied).into())?;
+        }
+        storage.close()
     }
 
     fn write(&mut self, storage: &mut Storage, base: usize) -> Result<()> {

@@ -38,17 +38,21 @@ pub(crate) fn with_checksum(mut state: Vec<u8>) -> Vec<u8> {
     state
 }
 
-/// Writes a snapshot slowly, and reads it back. When this returns, the content of the file is durable, but not its name.
-pub(crate) fn write(path: &Path, state: &Spool, background: &Background) -> Result<Snapshot> {
+/// Writes a snapshot, and reads it back. When this returns, the content of the file is durable, but not its name.
+///
+/// In the `background`, it writes slowly, so that the log can use the disk, and it gives up when the server stops.
+pub(crate) fn write(path: &Path, state: &Spool, background: Option<&Background>) -> Result<Snapshot> {
     let file = files::create(path, files::OWNER)?;
     for step in state.sealed(vec![]) {
-        if background.stops() {
+        if background.is_some_and(Background::stops) {
             return Err("the server stops".into());
         }
         let since = Clock::start();
         file.append(&step?)?;
         file.sync()?;
-        system().sleep((since.elapsed() * REST).min(REST_MAX));
+        if background.is_some() {
+            system().sleep((since.elapsed() * REST).min(REST_MAX));
+        }
     }
     Ok(Snapshot::scan(path).map_err(|why| format!("{}: {why}", path.display()))?)
 }

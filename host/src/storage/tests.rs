@@ -61,7 +61,7 @@ fn a_compaction_of_an_earlier_version_is_undone() {
     let names = fs::read_dir(&dir).expect("our folder").map(|file| file.expect("a file").file_name());
     assert_eq!(
         names.collect::<std::collections::BTreeSet<_>>(),
-        [PROGRESS, LAST_APPLIED, "lock", "log"].map(Into::into).into()
+        [PROGRESS, HASH, LAST_APPLIED, "lock", "log"].map(Into::into).into()
     );
 }
 
@@ -77,11 +77,13 @@ fn a_start_on_a_full_disk_names_the_missing_space_and_keeps_the_log() {
             sys::simulated::with(|world| world.machine(0).disk.capacity = Some(log.len() + space));
             Storage::open(dir, None, background.clone(), State::<Pairs>::decode).map(|(_, found, _)| found)
         };
+        let first_refusal = open_with(0).expect_err("even the small files find no space").to_string();
         let refusal = open_with(100).expect_err("the disk is full").to_string();
         assert_eq!(
             files::list(dir).expect("a folder"),
-            [PROGRESS, LAST_APPLIED, "lock", "log"].map(|name| dir.join(name))
+            [PROGRESS, HASH, LAST_APPLIED, "lock", "log"].map(|name| dir.join(name))
         );
+        assert_eq!(first_refusal, refusal);
         let needed = refusal.split(' ').find_map(|word| word.parse::<usize>().ok()).expect("a number");
         assert_eq!(open_with(needed << 10).expect("this is enough"), state, "{refusal}");
     };
@@ -95,8 +97,9 @@ fn a_snapshot_goes_on_soon_after_a_stall() {
         let (process, writer) = (sys::simulated::Process::new(0), background.clone());
         sys::simulated::with(|world| world.machine(0).disk.sync_time = Duration::from_millis(10));
         let (result, written) = sys::channel::unbounded();
-        let write =
-            move || _ = result.send(snapshot_file::write(Path::new("/snapshot"), &vec![7].into(), &writer).is_ok());
+        let write = move || {
+            _ = result.send(snapshot_file::write(Path::new("/snapshot"), &vec![7].into(), Some(&writer)).is_ok())
+        };
         process.spawn("writer", Box::new(write));
         system().sleep(Duration::from_millis(1));
         process.pause(true);

@@ -385,7 +385,12 @@ impl Cluster {
         self.may_have_switched |= self.upgraded.is_superset(&self.voters) || program > 0 && is_unsettled;
 
         let runs = self.server(id).is_some();
-        self.stop(id)?;
+        // After a graceful stop, the next program migrates a snapshot. After a kill, it also applies the old commands.
+        if self.dice.one_in(2) {
+            self.stop(id)?;
+        } else {
+            self.kill(id, |_| ());
+        }
         info!("S{id} gets the {} program", if program == 0 { "previous" } else { "new" });
         self.machines.entry(id).and_modify(|machine| machine.program = program);
         if runs {

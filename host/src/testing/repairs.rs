@@ -268,7 +268,8 @@ impl Cluster {
         self.sick.extend(self.voters.iter().copied());
         for id in self.shuffled() {
             if self.machines[&id].program == 0 {
-                self.stop(id)?;
+                // After a graceful stop, a snapshot would cover the command.
+                self.kill(id, |_| ());
                 ledger(|ledger| ledger.bugs.insert((ticket, Some(id)), bug));
                 self.run_version(id, self.programs.len() - 1)?;
                 self.start(id)?;

@@ -10,6 +10,7 @@ mod problems;
 mod repairs;
 mod snapshots;
 mod start;
+mod stops;
 mod types;
 mod upgrades;
 mod values;

@@ -11,7 +11,7 @@ use raftarium::{At, Error, Migration, Options, Raft, SessionLimits, StateMachine
 use raftarium_kit::{Folder, LIMIT, output, until, wait_for};
 use serde::{Deserialize, Serialize};
 
-use crate::{Cluster, line};
+use crate::{Cluster, crash, line};
 
 /// A sum. The program panics at the number `POISON`.
 #[derive(Default, Serialize, Deserialize)]
@@ -66,7 +66,7 @@ fn an_answered_command_cannot_be_skipped() {
     let folder = single("answered");
     let (own, server) = (folder.join("1"), open::<Correct>(folder.join("1")));
     assert_eq!(server.apply(13).wait(), Ok(13));
-    server.stop().wait().expect("it stops");
+    crash(&server, &own);
 
     let (why, entry) = failure(&open::<Faulty>(&own), &own);
     assert!(why.contains("restore a backup") && !why.contains("`skip"), "{why}");
@@ -227,7 +227,7 @@ fn a_start_hashes_the_state_only_for_the_last_entries() {
     // A server rests after a slow hash, so a busy machine needs more commands for the same number of hashes.
     let mut counts = (0..100_000).map(|_| server.apply(()).wait().expect("an answer"));
     assert!(counts.any(|hashes| hashes > 100));
-    server.stop().wait().expect("it stops");
+    crash(&server, &folder.join("1"));
 
     let hashes = start().apply(()).wait().expect("an answer");
     assert!(hashes < 50, "{hashes} hashes");

@@ -6,7 +6,7 @@ use raftarium::{At, Call, Options, Raft, StateMachine};
 use raftarium_kit::{Folder, LIMIT, until, wait_for};
 use serde::{Deserialize, Serialize};
 
-use crate::line;
+use crate::{crash, line};
 
 const STATE_MEGABYTES: usize = 8;
 /// More than the usual limit of 10,000 entries. Together, they have less than a tenth of the bytes of the state.
@@ -67,7 +67,7 @@ fn a_large_state_is_written_again_only_after_the_log_has_a_quarter_of_its_size()
     send_small_commands(&server);
 
     // A restart must not forget the size of the snapshot.
-    server.stop().wait().expect("it stops");
+    crash(&server, &folder.join("1"));
     let server = options().open(folder.join("1")).expect("it starts");
     server.apply(Command::Touch(String::new())).wait().expect("an answer");
     let end_of_small_commands = server.status().wait().expect("it runs").last;

@@ -58,7 +58,7 @@ fn by_hand_start_with_a_long_log_and_a_large_snapshot() {
         let calls: Vec<Call<()>> = (0..1_000).map(put).collect();
         calls.into_iter().for_each(|call| call.wait().expect("a leader"));
     }
-    server.stop().wait().expect("it stops");
+    crate::crash(&server, &folder);
     drop(server);
 
     let clock = Instant::now();

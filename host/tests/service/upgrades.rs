@@ -8,7 +8,7 @@ use raftarium_kit::{Folder, LIMIT, until, wait_for};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::line;
+use crate::{crash, line};
 
 fn open<M: StateMachine>(folder: &Folder, name: &str) -> Raft<M> {
     Raft::options().call_timeout(LIMIT).open(folder.join(name)).expect("it starts")
@@ -31,7 +31,7 @@ fn upgraded_pair<M: StateMachine, N: StateMachine>(folder: &Folder, commands: Ve
     }
     old[0].snapshot().wait().expect("a snapshot");
 
-    old.iter().for_each(|server| server.stop().wait().expect("it stops"));
+    old.iter().for_each(|server| crash(server, &folder.join(server.id().to_string())));
     ["1", "2"].map(|name| open(folder, name))
 }
 
@@ -71,7 +71,7 @@ fn a_renamed_field_without_a_new_version_halts_the_server_and_the_old_program_ca
     raftarium::create(folder.join("1"), &line(&folder, 1)).expect("a new server");
     let old = open::<List<Before>>(&folder, "1");
     old.apply(order.clone()).wait().expect("an answer");
-    old.stop().wait().expect("it stops");
+    crash(&old, &folder.join("1"));
 
     let new = open::<List<After>>(&folder, "1");
     let refusal = new.read(|_, _| ()).wait().expect_err("it would lose the note").to_string();

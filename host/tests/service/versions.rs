@@ -8,7 +8,7 @@ use raftarium::{At, Error, Raft, StateMachine};
 use raftarium_kit::{Folder, LIMIT, until, wait_for};
 use serde::{Deserialize, Serialize};
 
-use crate::line;
+use crate::{crash, line};
 
 /// Version 1 raises the price from 10 to 12. Version 2 no longer knows the old price.
 #[derive(Default, Serialize, Deserialize)]
@@ -68,7 +68,7 @@ fn switched(folder: &Folder, last: Option<Command>) -> Raft<Till<1>> {
     for command in [Command::Sell, Command::Sell, Command::Sell].into_iter().chain(last) {
         old.apply(command).wait().expect("an answer");
     }
-    old.stop().wait().expect("it stops");
+    crash(&old, &folder.join("1"));
 
     let new = open::<1>(&folder.join("1"));
     wait_for("the cluster switches", || new.status().wait().expect("it runs").version == 1);
@@ -86,9 +86,9 @@ fn pair(folder: &Folder) -> [Raft<Till<0>>; 2] {
     servers
 }
 
-/// Stops all servers, and starts them with another version.
+/// Ends all servers without a snapshot, and starts them with another version.
 fn restart<const FROM: u32, const TO: u32>(folder: &Folder, servers: [Raft<Till<FROM>>; 2]) -> [Raft<Till<TO>>; 2] {
-    servers.iter().for_each(|server| server.stop().wait().expect("it stops"));
+    servers.iter().for_each(|server| crash(server, &folder.join(server.id().to_string())));
     ["1", "2"].map(|name| open(&folder.join(name)))
 }
 

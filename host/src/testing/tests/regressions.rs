@@ -173,3 +173,21 @@ fn a_condition_ends_with_its_server() {
         Ok(())
     });
 }
+
+#[test]
+fn a_stop_during_a_dispute_keeps_the_log() {
+    run::<Sum>(THREE, |cluster, roles| {
+        let (leader, flipped, absent) = (roles.leader, roles.followers[0], roles.followers[1]);
+        cluster.all_serve()?;
+        cluster.stop(absent)?;
+        cluster.server(flipped).expect("it runs").served.flip(1)(SOON);
+        write(cluster, leader)?;
+        cluster.expect_problem(ProblemKind::Differs, leader)?;
+
+        cluster.stop(leader)?;
+        [leader, absent].into_iter().try_for_each(|id| cluster.start(id))?;
+        assert_eq!(status(cluster, leader).snapshot, 0);
+        assert!(status(cluster, absent).snapshot > 0, "it has stopped before the dispute");
+        Ok(())
+    });
+}

@@ -16,7 +16,7 @@ use raftarium_kit::{Folder, LIMIT, Part, Random, test_in_two_parts, until, wait_
 use serde::{Deserialize, Serialize};
 
 use self::changes::{After, Before, CHANGES, Change, Promise, Side};
-use crate::line;
+use crate::{crash, line};
 
 /// A value whose type changes in the first upgrade, or in the second one.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -120,6 +120,7 @@ trait Server {
     fn lead(&self);
     fn snapshot(&self);
     fn stop(&self);
+    fn crash(&self, folder: &Path);
     fn store(&self, sample: &Sample);
     fn open_session(&self) -> u64;
     /// Sends the first command of a session, or repeats it, and checks its answer.
@@ -149,6 +150,10 @@ impl<const VERSION: u32, A: Side, B: Side> Server for Raft<Shelf<VERSION, A, B>>
 
     fn stop(&self) {
         self.stop().wait().expect("it stops");
+    }
+
+    fn crash(&self, folder: &Path) {
+        crash(self, folder);
     }
 
     fn store(&self, sample: &Sample) {
@@ -230,10 +235,11 @@ impl Trial {
         }
     }
 
-    /// Restarts a server with another version, and waits until it is ready. An error is its refusal.
+    /// Crashes a server, starts it with another version, and waits until it is ready. An error is its refusal.
     fn restart(&mut self, place: usize, version: u32) -> Result<(), String> {
-        self.servers[place].stop();
-        self.servers[place] = open(version, &self.folder.join((place + 1).to_string()))?;
+        let folder = self.folder.join((place + 1).to_string());
+        self.servers[place].crash(&folder);
+        self.servers[place] = open(version, &folder)?;
 
         let server = &self.servers[place];
         until("the server is ready or halts", || {
@@ -257,6 +263,10 @@ impl Trial {
         }
 
         wait_for("the cluster switches", || self.servers.iter().all(|server| server.status().version == version));
+
+        // A crash doesn't wait for the snapshot after the switch, which the next version needs.
+        let is_done = |status: Status| status.problems.iter().all(|problem| problem.kind != "upgrade");
+        self.servers.iter().for_each(|server| wait_for("the upgrade is finished", || is_done(server.status())));
         Ok(())
     }
 

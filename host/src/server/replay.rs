@@ -1,0 +1,93 @@
+//! Checks the replay after a crash against the [stored hash](crate::storage::evidence) of the state.
+//!
+//! A program that applies old commands differently changes answered values on all servers alike, so no comparison between the
+//! servers can notice it. Until the replay has reached the entry of the hash, nobody sees the state: it serves no read, is
+//! compared with no other state, and replaces no log. After a contradiction, the previous program can therefore still return.
+
+use std::sync::Arc;
+
+use raftarium_core::LogIndex;
+
+use super::applier::{Applier, Job};
+use super::condition::Halt;
+use crate::error::catch_panic;
+use crate::phrases::REBUILD;
+use crate::state::Skip;
+use crate::storage::HASH;
+use crate::storage::evidence::{Evidence, EvidenceFile};
+
+pub(super) struct Replay {
+    file: Arc<EvidenceFile>,
+    /// The hash that the replay has still to reach.
+    expected: Option<Evidence>,
+    /// The jobs that wait for that moment.
+    postponed: Vec<Job>,
+    last_skip: LogIndex,
+}
+
+impl Replay {
+    /// `version` is the version of this program. Another version may have another state for the same commands.
+    pub(super) fn new(file: Arc<EvidenceFile>, version: u32) -> Self {
+        let expected = file.at_start.filter(|evidence| evidence.version == version);
+        Self { file, expected, postponed: vec![], last_skip: LogIndex::ZERO }
+    }
+
+    pub(super) const fn is_unchecked(&self) -> bool {
+        self.expected.is_some()
+    }
+
+    /// Notes that the replay won't reach the hash, because the server has halted, or has the snapshot of a leader.
+    pub(super) const fn abandon(&mut self) {
+        self.expected = None;
+    }
+
+    pub(super) fn postpone(&mut self, job: Job) {
+        self.postponed.push(job);
+    }
+
+    /// Takes the postponed jobs, once the check is over.
+    pub(super) fn take_postponed(&mut self) -> Vec<Job> {
+        if self.is_unchecked() { vec![] } else { std::mem::take(&mut self.postponed) }
+    }
+}
+
+impl Applier {
+    /// Halts if the state after the entry that was just applied contradicts the stored hash.
+    pub(super) fn check_replay(&mut self, skip: Option<Skip>) {
+        let (replay, entry) = (&mut self.replay, self.last_entry);
+        if skip.is_some() {
+            replay.last_skip = entry.index;
+            replay.expected.take_if(|expected| entry.index > expected.last_skip);
+        }
+
+        let Some(expected) = replay.expected.take_if(|expected| expected.entry.index == entry.index) else { return };
+        let digest = catch_panic(|| self.state.digest()).flatten();
+        if digest.is_ok_and(|digest| digest.content != expected.hash) {
+            self.halt(Halt::Unreadable(contradiction(entry.index)));
+        }
+    }
+
+    /// Returns a function that stores the hash of the current state. It can run later, on another thread.
+    pub(super) fn hash_keeper(&self) -> impl FnOnce(u64) + Send + 'static {
+        let (entry, last_skip) = (self.last_entry, self.replay.last_skip);
+        let (version, file, background) =
+            (self.service.version, Arc::clone(&self.replay.file), self.background.clone());
+        // Before the first command, there is no answer to protect, and the program is free to change its initial state.
+        let has_history = self.state.has_history();
+        move |hash| {
+            if has_history && file.store(Evidence { entry, version, last_skip, hash }) {
+                background.run(move || file.sync());
+            }
+        }
+    }
+}
+
+fn contradiction(index: LogIndex) -> String {
+    format!(
+        "its replay of the log gives other data after entry {index} than it had before, so answered values would change. Either \
+         the program has changed without a new `VERSION`, or `apply` is not deterministic. Start the previous program on each \
+         halted server, wait until it is ready, and stop it gracefully before you change it. If that program is gone or halts, \
+         too, copy the folders, and run {REBUILD} on each halted server. If all servers have halted, first accept the replayed \
+         data of one server: stop it, delete the file `{HASH}` in its folder, and start it again"
+    )
+}
