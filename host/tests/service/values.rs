@@ -439,8 +439,10 @@ fn values_come_back_equal(part: Part) {
         raftarium::restore::<Echo>(folder.join("R1"), &create(&folder, "R", 1), &backup).expect(&replay);
         let restored = open::<Echo>(&folder, "R1", Duration::from_millis(20));
         assert_eq!(state(&restored), expected, "{replay}");
-        [restored, follower, leader].iter().for_each(|server| server.stop().wait().expect("it stops"));
+        [restored, follower].iter().for_each(|server| server.stop().wait().expect("it stops"));
 
+        // The next version meets the values in the log of S1, and in the snapshot of S2.
+        crate::crash(&leader, &folder.join("S1"));
         let upgraded = ["S1", "S2"].map(|name| open::<Echo<1>>(&folder, name, usual));
         for server in &upgraded {
             wait_for("the cluster switches", || server.status().wait().expect("it runs").version == 1);
