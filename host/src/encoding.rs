@@ -20,6 +20,7 @@
 //! | `lost_names` | finds a field or a variant that a type has lost under the same version |
 //! | `compact` | reads CBOR and `postcard` |
 //! | `digest`, `outline`, `field_sums` | decide whether two values are equal, and describe their difference |
+//! | `order`, `sample` | find the sequences whose order counts |
 
 pub(crate) mod compact;
 mod comparison;
@@ -29,9 +30,11 @@ pub(crate) mod field_sums;
 mod input;
 mod lost_names;
 pub(crate) mod named;
+pub(crate) mod order;
 pub(crate) mod outline;
 mod place;
 mod reader;
+mod sample;
 #[cfg(test)]
 mod tests;
 mod tokens;
@@ -270,7 +273,7 @@ fn encode_checked<T: Serialize + DeserializeOwned>(
     }
 
     // The outlines can show both values. If the readable forms are equal, only the sums can find the field.
-    Err(match Outline::of(&read).first_difference(&Outline::of(value)) {
+    Err(match Outline::changed_field(value, &read) {
         Some(difference) => format!("afterwards, {difference}"),
         None => comes_back_changed(FieldSums::of(value).first_difference(&FieldSums::of(&read))),
     })

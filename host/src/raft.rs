@@ -220,7 +220,7 @@ impl<M: StateMachine> Raft<M> {
     }
 
     /// Compares the data of all voters after the same command, while clients write. The order of elements counts in
-    /// lists, but not in maps and sets. The answers that sessions keep don't count.
+    /// each collection that keeps it, but not in hash maps and hash sets. The answers that sessions keep don't count.
     pub fn compare(&self) -> Call<Changed> {
         self.handle.change(None, None)
     }

@@ -609,7 +609,7 @@ impl Server {
             Request::HandOver { from, to } => Some(self.hand_over_on_demand(now, from, to)),
             Request::Vet(command) => Some(self.vet(&command)),
             Request::Hash => Some(match *self.shared.marked.locked() {
-                Some((index, hash)) => Reply::DigestWithoutAnswers(index, hash),
+                Some((index, hash)) => Reply::OrderedDigest(index, hash),
                 None => Reply::Hash(None),
             }),
         }

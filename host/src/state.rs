@@ -7,13 +7,14 @@ pub(crate) mod spool;
 pub(crate) mod stored;
 
 use bytes::Bytes;
-use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId, Sessions, Verdict};
+use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId, SessionLimits, Sessions, Verdict};
 use raftarium_core::{Entry, Instant, LogIndex, Payload};
 use serde::{Deserialize, Serialize};
 
 use self::any::{AnyAnswer, AnyState};
 use self::control::Control;
 use crate::encoding::digest::Digest;
+use crate::encoding::order::{Experiments, Ordered};
 use crate::encoding::{self, Readable, Source};
 use crate::error::Error;
 use crate::machine::StateMachine;
@@ -34,6 +35,9 @@ pub(crate) struct State<M: StateMachine> {
 }
 
 type KeptAnswers<M> = Sessions<Readable<<M as StateMachine>::Answer>>;
+
+/// The limits of the sessions, each session with the numbers of its kept answers, and the state machine.
+type Compared<M> = (SessionLimits, Vec<(SessionId, Vec<Sequence>)>, M);
 
 /// The part of the state that only the library changes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -148,11 +152,20 @@ impl<M: StateMachine> State<M> {
     /// It covers the sessions, but not the answers that they keep. After an upgrade, one server has an answer from its snapshot, and
     /// another has computed that answer again with a new field, although both have the same data.
     pub(crate) fn digest(&self) -> Result<Digest, String> {
+        Digest::of(&self.compared())
+    }
+
+    /// Returns the same digest with the order of the sequences, for `compare` and for the check before a switch.
+    pub(crate) fn ordered_digest(&self) -> Result<Ordered, String> {
+        Ordered::of::<Compared<M>>(&self.compared(), &mut Experiments::default())
+    }
+
+    fn compared(&self) -> Compared<&M> {
         let sessions = self.sessions.iter().map(|session| {
             let answers = self.sessions.answers_of(session).into_iter().flat_map(|answers| answers.keys());
-            (session, Vec::from_iter(answers))
+            (session, answers.copied().collect())
         });
-        Digest::of(&(self.sessions.limits(), Vec::from_iter(sessions), &self.machine))
+        (*self.sessions.limits(), sessions.collect(), &self.machine)
     }
 
     fn obey(&mut self, control: Result<Control, String>) -> Step {

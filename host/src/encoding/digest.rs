@@ -2,18 +2,13 @@
 //! all compared by this hash of their compact form.
 //!
 //! It covers the values and the names of their fields and variants. It doesn't cover the order of fields and variants or the width
-//! of integers, so programs that differ only in these agree. The order of elements counts in declared lists, such as a field of
-//! the type `Vec`. It doesn't count in maps and other sequences, because hash maps and hash sets have another order in each process.
-//!
-//! Another order alone is no proof of a fault, because a correct type can collect a hash map into a list. So it halts no
-//! server. But `compare` and the simulated world report it, and it prevents a switch to a new version.
+//! of integers, so programs that differ only in these agree. It doesn't cover the order of elements either, because hash maps and
+//! hash sets have another order in each process. [`order`](super::order) adds the order of the sequences that have one.
 //!
 //! Commands wait while a state is hashed, so the hash needs one pass and no copy of the value.
 
 use std::any::type_name;
-use std::collections::{LinkedList, VecDeque};
 use std::fmt::{Debug, Display};
-use std::sync::LazyLock;
 
 use serde::de::value::Error;
 use serde::ser::{self, Serialize, Serializer};
@@ -23,10 +18,10 @@ type Done = Result<(), Error>;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Digest {
-    /// The hash of the structure, without the order in lists.
+    /// The hash of the structure, without the order in sequences. Servers of different releases compare it, so it must not change.
     pub(crate) content: u64,
-    /// The sum of a hash of the order in each list.
-    order: u64,
+    /// The hash of the order in those sequences that the observer calls lists.
+    pub(super) order: u64,
     /// The sum of the hashes of all single values, names and types. The sums of the parts of a value add up, so it can be compared
     /// in parts. The types tell the variants of an untagged enum apart. Servers don't exchange it, because another program can
     /// rename a type.
@@ -34,6 +29,10 @@ pub(crate) struct Digest {
     /// The number of values, as a measure of the work. A text counts once for every 64 bytes.
     pub(crate) values: u64,
 }
+
+/// Identifies the sequences that one field of a type writes, in all elements of the collections around that field.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Site(u64);
 
 /// Types such as addresses have two forms, and ask the serializer which one it wants.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -54,16 +53,20 @@ impl Form {
 impl Digest {
     /// Fails if the value refuses to be written. A value that has no compact form gets the hash of its readable form.
     pub(crate) fn of(value: &impl Serialize) -> Result<Self, String> {
-        Self::in_form(value, Form::Compact).or_else(|_| Self::in_form(value, Form::Readable))
+        Self::with_observer(value, || ()).map(|(digest, ())| digest)
+    }
+
+    /// Like [`Self::of`], with a new observer for each form that it tries.
+    pub(super) fn with_observer<O: Observer>(value: &impl Serialize, new: impl Fn() -> O) -> Result<(Self, O), String> {
+        let in_form = |form| {
+            let mut observer = new();
+            Self::observed(value, form, &mut observer).map(|digest| (digest, observer))
+        };
+        in_form(Form::Compact).or_else(|_| in_form(Form::Readable))
     }
 
     pub(super) fn in_form(value: &impl Serialize, form: Form) -> Result<Self, String> {
         Self::observed(value, form, &mut ())
-    }
-
-    /// Returns the hash of the content and its order.
-    pub(crate) const fn hash(self) -> u64 {
-        self.content ^ self.order
     }
 
     /// Whether two values of one program are equal.
@@ -72,7 +75,7 @@ impl Digest {
     }
 
     pub(super) fn observed(value: &impl Serialize, form: Form, observer: &mut impl Observer) -> Result<Self, String> {
-        let mut walk = Walk { digest: Self::default(), declared: "", form, observer };
+        let mut walk = Walk { digest: Self::default(), declared: "", path: 0, form, observer };
         walk.visit(value).map_err(|error| error.to_string())?;
         Ok(walk.digest)
     }
@@ -80,12 +83,11 @@ impl Digest {
 
 /// Sees each value with the path to it. `()` sees nothing, and costs nothing.
 pub(super) trait Observer {
+    /// Whether it is asked which sequences are lists. Otherwise, the digest has no order.
+    const SEES_ORDER: bool = false;
+
     /// Extends the path.
     fn enter(&mut self, _step: impl Display) {}
-    /// Extends the path by the position in a list.
-    fn enter_position(&mut self, position: u64) {
-        self.enter(format_args!("[{position}]"));
-    }
     /// Extends the path by the values since the last `enter`, which are the key of a map.
     fn enter_key(&mut self) {}
     fn leave(&mut self) {}
@@ -95,6 +97,13 @@ pub(super) trait Observer {
     }
     /// Sees the name of a struct or an enum.
     fn add_type(&mut self, _name: &str) {}
+    /// Returns whether a sequence or a map is a list, whose order counts. `collection` is the name of the type that writes it.
+    fn begin_list(&mut self, _site: Site, _collection: &str) -> bool {
+        false
+    }
+    /// Sees the hash of the content of each element of a list.
+    fn add_element(&mut self, _element: u64) {}
+    fn end_list(&mut self, _site: Site) {}
 }
 
 impl Observer for () {}
@@ -106,20 +115,16 @@ pub(super) fn fold(bits: u64) -> u64 {
     product as u64 ^ (product >> 64) as u64
 }
 
+/// Appends to a hash, so that the order counts.
+#[inline]
+pub(super) fn chain(hash: u64, next: u64) -> u64 {
+    fold(hash.wrapping_add(0x8ebc_6af0_9c88_c6e3) ^ next)
+}
+
 /// Hashes the bytes of a text without their order, like the elements of a list. A type can write a hash set as one text, such as
 /// "read write", which then has another order each time.
 pub(super) fn unordered_hash(text: &[u8]) -> u64 {
     fold(text.iter().fold(1, |sum: u64, byte| sum.wrapping_add(fold(fold(u64::from(*byte) + 1)))))
-}
-
-/// Whether the type with this name keeps its elements in order. Names can differ between compilers, so none is written here.
-fn is_list(name: &str) -> bool {
-    static LISTS: LazyLock<[&str; 3]> = LazyLock::new(|| {
-        let lists = [type_name::<Vec<()>>(), type_name::<VecDeque<()>>(), type_name::<LinkedList<()>>()];
-        lists.map(|name| name.split_inclusive('<').next().unwrap_or(name))
-    });
-    let name = name.trim_start_matches('&');
-    LISTS.iter().any(|list| name.starts_with(list)) || name == type_name::<serde_json::Value>()
 }
 
 /// The kinds of values. Equal bits of two kinds have different hashes.
@@ -141,6 +146,8 @@ struct Walk<'a, O> {
     digest: Digest,
     /// The name of the type of the current field or element.
     declared: &'static str,
+    /// The hash of the fields and variants that lead to the current value.
+    path: u64,
     form: Form,
     observer: &'a mut O,
 }
@@ -187,15 +194,38 @@ impl<'a, O: Observer> Walk<'a, O> {
 
     #[inline]
     fn variant(&mut self, name: &str) -> &mut Self {
-        self.mix(Kind::Name, xxh3_64(name.as_bytes()));
+        let hash = xxh3_64(name.as_bytes());
+        self.mix(Kind::Name, hash);
+        self.set_path(self.path, hash);
         self.observer.add_variant(name);
         self
     }
 
     #[inline]
+    fn set_path(&mut self, parent: u64, step: u64) {
+        if O::SEES_ORDER {
+            self.path = chain(parent, step);
+        }
+    }
+
+    /// Begins a sequence or a map.
+    #[inline]
+    fn collection(&mut self) -> Result<Parts<'_, 'a, O>, Error> {
+        if !O::SEES_ORDER {
+            return self.parts(Shape::Set);
+        }
+
+        // The type tells the variants of an untagged enum apart.
+        let collection = self.declared.trim_start_matches('&');
+        let site = Site(chain(self.path, xxh3_64(collection.as_bytes())));
+        let is_list = self.observer.begin_list(site, collection);
+        self.parts(if is_list { Shape::List(site) } else { Shape::Set })
+    }
+
+    #[inline]
     fn parts(&mut self, shape: Shape) -> Result<Parts<'_, 'a, O>, Error> {
-        let before = self.digest.content;
-        Ok(Parts { walk: self, shape, count: 0, before, sum: 0, order: 0 })
+        let (before, path, order) = (self.digest.content, self.path, std::mem::take(&mut self.digest.order));
+        Ok(Parts { walk: self, shape, count: 0, before, sum: 0, path, order })
     }
 }
 
@@ -300,12 +330,28 @@ impl<'w, 'a, O: Observer> Serializer for &'w mut Walk<'a, O> {
     }
 
     fn serialize_seq(self, _: Option<usize>) -> Result<Self::SerializeSeq, Error> {
-        let shape = if is_list(self.declared) { Shape::List } else { Shape::Set };
-        self.parts(shape)
+        self.collection()
+    }
+
+    fn collect_seq<I: IntoIterator<Item: Serialize>>(self, elements: I) -> Done {
+        // This is the collection itself, even if the field has a wrapper such as `Arc`.
+        self.declared = type_name::<I>();
+        let mut parts = self.collection()?;
+        elements.into_iter().try_for_each(|element| ser::SerializeSeq::serialize_element(&mut parts, &element))?;
+        parts.finish()
     }
 
     fn serialize_map(self, _: Option<usize>) -> Result<Self::SerializeMap, Error> {
-        self.parts(Shape::Set)
+        self.collection()
+    }
+
+    fn collect_map<K: Serialize, V: Serialize, I: IntoIterator<Item = (K, V)>>(self, entries: I) -> Done {
+        self.declared = type_name::<I>();
+        let mut parts = self.collection()?;
+        entries
+            .into_iter()
+            .try_for_each(|(key, value)| ser::SerializeMap::serialize_entry(&mut parts, &key, &value))?;
+        parts.finish()
     }
 
     fn serialize_tuple(self, _: usize) -> Result<Self::SerializeTuple, Error> {
@@ -344,8 +390,8 @@ impl<'w, 'a, O: Observer> Serializer for &'w mut Walk<'a, O> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shape {
     Tuple,
-    List,
-    /// A struct, a map, or a sequence that may be a hash set.
+    List(Site),
+    /// A struct, or a collection whose order doesn't count.
     Set,
 }
 
@@ -357,7 +403,8 @@ struct Parts<'w, 'a, O> {
     /// The hash before the first part. Each part of a list or a set begins with it, and their hashes are added up.
     before: u64,
     sum: u64,
-    /// The hash of the order of the elements.
+    path: u64,
+    /// The hash of the order of the parts, and inside them. Each part begins without an order.
     order: u64,
 }
 
@@ -365,24 +412,37 @@ impl<O: Observer> Parts<'_, '_, O> {
     /// Visits a part that the observer has entered.
     #[inline]
     fn part<T: Serialize + ?Sized>(&mut self, part: &T) -> Done {
-        let order_before = self.walk.digest.order;
         self.walk.visit(part)?;
         self.walk.observer.leave();
         self.count += 1;
 
+        let element = self.walk.digest.content;
         if self.shape != Shape::Tuple {
-            let element = std::mem::replace(&mut self.walk.digest.content, self.before);
+            self.walk.digest.content = self.before;
             self.sum = self.sum.wrapping_add(element);
-            if self.shape == Shape::List {
-                self.order = fold(self.order ^ element ^ self.walk.digest.order.wrapping_sub(order_before));
-            }
+        }
+        if O::SEES_ORDER {
+            self.add_order(element);
         }
         Ok(())
     }
 
+    /// Ties the order inside a part to the content of that part, and to its position if that counts.
+    #[inline]
+    fn add_order(&mut self, element: u64) {
+        let part = chain(element, std::mem::take(&mut self.walk.digest.order));
+        self.order = if self.shape == Shape::Set { self.order.wrapping_add(part) } else { chain(self.order, part) };
+        if let Shape::List(_) = self.shape {
+            self.walk.observer.add_element(element);
+        }
+    }
+
     #[inline]
     fn finish(self) -> Done {
-        self.walk.digest.order = self.walk.digest.order.wrapping_add(self.order);
+        if let Shape::List(site) = self.shape {
+            self.walk.observer.end_list(site);
+        }
+        self.walk.digest.order = self.order;
         self.walk.mix(Kind::End, self.sum);
         self.walk.mix(Kind::End, self.count);
         Ok(())
@@ -398,10 +458,10 @@ macro_rules! elements {
             #[inline]
             fn $method<T: Serialize + ?Sized>(&mut self, element: &T) -> Done {
                 match self.shape {
-                    Shape::Tuple => self.walk.observer.enter(format_args!("[{}]", self.count)),
-                    Shape::List => self.walk.observer.enter_position(self.count),
+                    Shape::Tuple | Shape::List(_) => self.walk.observer.enter(format_args!("[{}]", self.count)),
                     Shape::Set => self.walk.observer.enter("[…]"),
                 }
+                self.walk.set_path(self.path, if self.shape == Shape::Tuple { self.count } else { 0 });
                 self.part(element)
             }
 
@@ -428,7 +488,9 @@ macro_rules! fields {
 
             #[inline]
             fn serialize_field<T: Serialize + ?Sized>(&mut self, name: &'static str, field: &T) -> Done {
-                self.walk.mix(Kind::Name, xxh3_64(name.as_bytes()));
+                let hash = xxh3_64(name.as_bytes());
+                self.walk.mix(Kind::Name, hash);
+                self.walk.set_path(self.path, hash);
                 self.walk.observer.enter(format_args!(".{name}"));
                 self.part(field)
             }
@@ -450,8 +512,14 @@ impl<O: Observer> ser::SerializeMap for Parts<'_, '_, O> {
     #[inline]
     fn serialize_key<T: Serialize + ?Sized>(&mut self, key: &T) -> Done {
         self.walk.observer.enter("");
+        self.walk.set_path(self.path, 0);
+        let sum_before = self.walk.digest.sum;
         self.walk.visit(key)?;
         self.walk.observer.enter_key();
+
+        // The fields of a flattened struct are written as a map, with keys of the type `str`.
+        let is_field = O::SEES_ORDER && type_name::<T>() == type_name::<str>();
+        self.walk.set_path(self.path, if is_field { self.walk.digest.sum.wrapping_sub(sum_before) } else { 1 });
         Ok(())
     }
 
@@ -498,12 +566,11 @@ mod tests {
             json!([1, 1]),
             json!([2, 2]),
             json!([1, 3]),
-            json!([3, 1]),
             json!([0.5]),
             json!(["ab", "c"]),
             json!(["a", "bc"]),
         ];
-        let hashes = BTreeSet::from_iter(values.iter().map(|value| Digest::of(value).expect("a hash").hash()));
+        let hashes = BTreeSet::from_iter(values.iter().map(|value| Digest::of(value).expect("a hash").content));
         assert_eq!(hashes.len(), values.len());
         assert_ne!(Digest::of(&(1, 2)), Digest::of(&(2, 1)));
         assert_ne!(Digest::of(&Ok::<u8, u8>(1)), Digest::of(&Err::<u8, u8>(1)));
@@ -524,28 +591,32 @@ mod tests {
             Paid { tip: i128, sum: i64 },
         }
 
-        let before = Digest::of(&Before::Paid { sum: 100, tip: 5 }).map(Digest::hash);
-        assert_eq!(before, Digest::of(&After::Paid { tip: 5, sum: 100 }).map(Digest::hash));
+        let before = Digest::of(&Before::Paid { sum: 100, tip: 5 }).map(|digest| digest.content);
+        assert_eq!(before, Digest::of(&After::Paid { tip: 5, sum: 100 }).map(|digest| digest.content));
         for other in [After::Open, After::Paid { tip: 100, sum: 5 }, After::Paid { tip: -5, sum: 100 }] {
-            assert_ne!(before, Digest::of(&other).map(Digest::hash));
+            assert_ne!(before, Digest::of(&other).map(|digest| digest.content));
         }
     }
 
+    /// Servers compare these hashes with those of release 0.1.6, which has computed this number.
     #[test]
-    fn the_order_counts_only_in_declared_lists() {
-        /// Like a hash map that is written as a list of pairs.
-        #[derive(Clone, serde::Serialize)]
-        #[serde(into = "Vec<u8>")]
-        struct Bag([u8; 2]);
-        impl From<Bag> for Vec<u8> {
-            fn from(bag: Bag) -> Self {
-                bag.0.into()
-            }
+    fn the_content_has_the_hash_of_earlier_releases() {
+        #[derive(serde::Serialize)]
+        enum Event {
+            Idle,
+            Moved(i8, f32),
+            Named(String),
+            Paid { sum: u128, tip: Option<u8> },
         }
 
-        assert_ne!(Digest::of(&Some(vec![1, 2])), Digest::of(&Some(vec![2, 1])));
-        assert_ne!(Digest::of(&VecDeque::from([1, 2])), Digest::of(&VecDeque::from([2, 1])));
-        assert_ne!(Digest::of(&vec![vec![1, 2], vec![2, 1]]), Digest::of(&vec![vec![2, 1], vec![1, 2]]));
-        assert_eq!(Digest::of(&vec![Bag([1, 2])]), Digest::of(&vec![Bag([2, 1])]));
+        let events = vec![
+            Event::Idle,
+            Event::Moved(-1, 0.5),
+            Event::Named("a".into()),
+            Event::Paid { sum: 1 << 70, tip: Some(2) },
+        ];
+        let others = (BTreeSet::from(['x', 'y']), bytes::Bytes::from("ab"), std::net::Ipv4Addr::LOCALHOST, None::<u8>);
+        let digest = Digest::of(&(events, others, json!({"a": [[1, 2], [], null], "b": true}))).expect("a hash");
+        assert_eq!(digest.content, 2_003_384_886_760_719_567);
     }
 }

@@ -9,7 +9,7 @@ use std::fmt::{Debug, Display, Write};
 use serde::Serialize;
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::digest::{Digest, Form, Observer};
+use super::digest::{Digest, Observer};
 
 /// The sum of the hashes of the values on each path, such as `.settings[…]::Quota`.
 #[derive(Default)]
@@ -25,11 +25,7 @@ pub(crate) struct FieldSums {
 impl FieldSums {
     /// Takes the same form of the value as [`Digest::of`].
     pub(crate) fn of(value: &impl Serialize) -> Self {
-        let in_form = |form| {
-            let mut sums = Self::default();
-            Digest::observed(value, form, &mut sums).map(|_| sums)
-        };
-        in_form(Form::Compact).or_else(|_| in_form(Form::Readable)).unwrap_or_default()
+        Digest::with_observer(value, Self::default).map(|(_, sums)| sums).unwrap_or_default()
     }
 
     /// Returns the first path on which `read` has other values than this original.
@@ -43,10 +39,6 @@ impl Observer for FieldSums {
     fn enter(&mut self, step: impl Display) {
         self.steps.push(self.path.len());
         _ = write!(self.path, "{step}");
-    }
-
-    fn enter_position(&mut self, _: u64) {
-        self.enter("[…]");
     }
 
     fn enter_key(&mut self) {

@@ -1,11 +1,16 @@
 //! Names the first field in which two values differ. The [digest](super::digest) decides whether they do.
 
+#[cfg(feature = "testing")]
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt::{Debug, Display, Write};
 
 use serde::Serialize;
 
-use super::digest::{Digest, Form, Observer};
+use super::digest::{Digest, Form, Observer, Site};
+use super::order::Unordered;
+#[cfg(feature = "testing")]
+use super::order::{Experiments, Ordered};
 
 /// The most characters of a value in a message.
 const SHOWN_MAX: usize = 120;
@@ -23,6 +28,8 @@ pub(crate) struct Outline {
     /// The path of the current field.
     path: String,
     steps: Vec<Step>,
+    /// The sequences whose elements share a path. `None` stands for all sequences.
+    unordered: Option<Unordered>,
 }
 
 /// The lengths of the path and of the lines before a step of the path.
@@ -39,17 +46,33 @@ impl PartialEq for Outline {
 }
 
 impl Outline {
-    /// If the value refuses to be written, the outline has the reason.
-    pub(crate) fn of<T: Serialize>(value: &T) -> Self {
-        let mut outline = Self { type_name: std::any::type_name::<T>(), ..Self::default() };
+    /// If the value refuses to be written, `hash` and the outline have the reason.
+    fn new<T: Serialize>(value: &T, hash: Result<u64, String>, unordered: Option<Unordered>) -> Self {
+        let mut outline = Self { type_name: std::any::type_name::<T>(), unordered, ..Self::default() };
 
         // People know the readable form of an address, but it can hide a difference.
         _ = Digest::observed(value, Form::Readable, &mut outline);
-        match Digest::of(value) {
-            Ok(digest) => outline.hash = Some(digest.hash()),
+        match hash {
+            Ok(hash) => outline.hash = Some(hash),
             Err(why) => outline.add(why),
         }
         outline
+    }
+
+    /// Describes a field that has another content after it was read back. `None` if the readable forms show no difference.
+    pub(crate) fn changed_field<T: Serialize>(original: &T, read: &T) -> Option<String> {
+        let outlines = |unordered: Option<Unordered>| {
+            [read, original].map(|value| Self::new(value, Digest::of(value).map(|it| it.content), unordered.clone()))
+        };
+        let (as_sets, as_lists) = (outlines(None), outlines(Some(Unordered::default())));
+
+        // Positions help, unless the first difference is only the order of a hash set that is written as a list.
+        let field = |[read, original]: &[Self; 2]| {
+            read.first_path(original)
+                .map(|path| path.replace(|letter: char| letter == '…' || letter.is_ascii_digit(), ""))
+        };
+        let [read, original] = if field(&as_sets) == field(&as_lists) { as_lists } else { as_sets };
+        read.first_difference(&original)
     }
 
     /// Describes the first difference, such as "`.orders[0]` is `Open` instead of `Paid`".
@@ -61,13 +84,17 @@ impl Outline {
             return Some(format!("the value can't be compared, because it refuses to be serialized: {why}"));
         }
 
-        let (own, others) = (self.fields(), other.fields());
-        let mut paths = self.pairs().chain(other.pairs()).map(|(path, _)| path);
-        let path = paths.find(|path| own.get(path) != others.get(path))?;
-
+        let (path, own, others) = (self.first_path(other)?, self.fields(), other.fields());
         let shown = |values: Option<&Vec<&str>>| values.map_or("missing".into(), |values| quoted(&values.join(" ")));
         let name = if path.is_empty() { "the value".into() } else { quoted(path) };
         Some(format!("{name} is {} instead of {}", shown(own.get(path)), shown(others.get(path))))
+    }
+
+    /// Returns the first path at which the values differ.
+    fn first_path<'a>(&'a self, other: &'a Self) -> Option<&'a str> {
+        let (own, others) = (self.fields(), other.fields());
+        let mut paths = self.pairs().chain(other.pairs()).map(|(path, _)| path);
+        paths.find(|path| own.get(path) != others.get(path))
     }
 
     fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
@@ -85,10 +112,26 @@ impl Outline {
 
 #[cfg(feature = "testing")]
 impl Outline {
+    /// Two such outlines are equal if the values have the same content, and the same [order](super::order).
+    pub(crate) fn of<T: Serialize + serde::de::DeserializeOwned>(value: &T) -> Self {
+        thread_local! {
+            /// A test needs an outline after each command, and the experiments would take most of its time.
+            static EXPERIMENTS: Cell<Experiments> = Cell::default();
+        }
+
+        let mut experiments = EXPERIMENTS.take();
+        let ordered = Ordered::of::<T>(value, &mut experiments);
+        EXPERIMENTS.set(experiments);
+        match ordered {
+            Ok(ordered) => Self::new(value, Ok(ordered.hash()), Some(ordered.unordered)),
+            Err(why) => Self::new(value, Err(why), None),
+        }
+    }
+
     /// Describes the difference between two outlines that are not equal.
     pub(crate) fn instead_of(&self, other: &Self) -> String {
         self.first_difference(other).unwrap_or_else(|| {
-            "a type differs, the elements of a set, or a value with a rounded readable form, such as a size".into()
+            "a type differs, the order of a map, the elements of a set, or a value with a rounded readable form, such as a size".into()
         })
     }
 
@@ -113,6 +156,12 @@ impl Outline {
 }
 
 impl Observer for Outline {
+    const SEES_ORDER: bool = true;
+
+    fn begin_list(&mut self, site: Site, collection: &str) -> bool {
+        self.unordered.as_ref().is_some_and(|unordered| unordered.has_order(site, collection))
+    }
+
     fn enter(&mut self, step: impl Display) {
         self.steps.push(Step { path: self.path.len(), lines: self.lines.len() });
         _ = write!(self.path, "{step}");
@@ -149,17 +198,19 @@ fn quoted(text: &str) -> String {
 mod tests {
     use std::collections::BTreeSet;
 
+    use serde::Deserialize;
+    use serde::de::DeserializeOwned;
     use serde_json::json;
 
     use super::*;
 
-    fn difference<T: Serialize>(one: T, other: T) -> String {
+    fn difference<T: Serialize + DeserializeOwned>(one: T, other: T) -> String {
         Outline::of(&one).instead_of(&Outline::of(&other))
     }
 
     #[test]
     fn a_value_that_refuses_to_be_written_equals_no_value() {
-        #[derive(Serialize)]
+        #[derive(Serialize, Deserialize)]
         enum Secret {
             #[serde(skip)]
             Hidden,
@@ -171,11 +222,11 @@ mod tests {
 
     #[test]
     fn answers_of_two_versions_agree_in_their_common_fields() {
-        #[derive(Serialize)]
+        #[derive(Serialize, Deserialize)]
         struct Before {
             ids: Vec<u8>,
         }
-        #[derive(Serialize)]
+        #[derive(Serialize, Deserialize)]
         struct After {
             phone: Option<u8>,
             ids: Option<Vec<i64>>,
@@ -189,13 +240,13 @@ mod tests {
 
     #[test]
     fn it_names_the_first_field_that_differs() {
-        #[derive(Serialize)]
+        #[derive(Serialize, Deserialize)]
         struct Patch {
-            name: &'static str,
+            name: String,
             limit: Option<Option<u8>>,
         }
 
-        let patch = |limit| vec![Patch { name: "a\tb\n", limit }];
+        let patch = |limit| vec![Patch { name: "a\tb\n".into(), limit }];
         assert_eq!(difference(patch(None), patch(Some(None))), "`[0].limit` is `None` instead of `Some None`");
         assert_eq!(difference(json!({"a": 1}), json!({"a": 1, "b": [2]})), "`[\"b\"][0]` is missing instead of `2`");
         assert_eq!(difference(Ok(1), Err(1)), "the value is `Ok 1` instead of `Err 1`");

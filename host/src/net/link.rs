@@ -105,9 +105,22 @@ pub(crate) struct About {
     pub(crate) earlier_check: Check,
     /// Whether its release has the hash without the kept answers.
     pub(crate) is_at_least_0_1_6: bool,
+    /// The check of release 0.1.6, whose hash lacks the order of most sequences. It is always [`Check::Running`], too.
+    pub(crate) check_of_0_1_6: Check,
+    pub(crate) release: Release,
     pub(crate) check: Check,
     /// The first member that is known to have lost data.
     pub(crate) lost_data: Option<NodeId>,
+}
+
+/// The number of a release of Raftarium, as far as other servers must know it. It is 0 for all releases up to 0.1.6.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct Release(u32);
+
+impl Release {
+    /// The hash of its check has the [order](crate::encoding::order) of all sequences that have one.
+    pub(crate) const V0_1_7: Self = Self(7);
+    pub(crate) const OWN: Self = Self::V0_1_7;
 }
 
 /// A server's last check before a switch. `at` is the mark at which the check began.
@@ -295,5 +308,29 @@ impl Parts {
             _ => return decode(frame).map(Some),
         }
         Ok(None)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::server::shared::Shared;
+
+    /// The fields of [`About`] in release 0.1.6.
+    type Earlier = ((u32, bool, Instant, [bool; 3], [LogIndex; 4], [bool; 3]), Check, bool, Check);
+
+    #[test]
+    fn no_check_passes_between_this_release_and_0_1_6() {
+        let passed = Check::Passed { at: LogIndex(7), hash: 1 };
+        let frame = encode(&(0_u64, About { check: passed, ..Shared::default().about(false) })).expect("it is short");
+        let own = receipt(&frame).expect("a receipt").1;
+        assert_eq!((own.release, own.check), (Release::OWN, passed));
+
+        let (_, (start, _, has_digests, check)): (u64, Earlier) = decode(&frame).expect("0.1.6 reads it");
+        assert_eq!((has_digests, check), (true, Check::Running));
+
+        let frame = encode(&(0_u64, (start, Check::Running, true, passed))).expect("it is short");
+        let earlier = receipt(&frame).expect("a receipt").1;
+        assert!(earlier.is_at_least_0_1_6 && earlier.release < Release::V0_1_7 && earlier.check == Check::None);
     }
 }

@@ -75,8 +75,10 @@ pub(crate) enum Reply<A = AnyAnswer> {
     /// The reply can't travel to this program, for this reason. If it has the answer to a command, then the asker's own state
     /// machine has that answer, too.
     Unreadable(String),
-    /// The last mark, and the hash of the state there. An earlier release can't read this reply, so it compares no hash of ours.
+    /// The hash of release 0.1.6, which lacks the order of most sequences.
     DigestWithoutAnswers(LogIndex, u64),
+    /// The last mark, and the hash of the state there. An earlier release can't read this reply, so it compares no hash of ours.
+    OrderedDigest(LogIndex, u64),
 }
 
 impl<A> Reply<A> {
@@ -96,6 +98,7 @@ impl<A> Reply<A> {
             Self::Digest(index, hash) => Reply::Digest(index, hash),
             Self::Unreadable(why) => Reply::Unreadable(why),
             Self::DigestWithoutAnswers(index, hash) => Reply::DigestWithoutAnswers(index, hash),
+            Self::OrderedDigest(index, hash) => Reply::OrderedDigest(index, hash),
         }
     }
 }

@@ -215,7 +215,7 @@ impl Handle {
             let until = self.server.clock.now() + longest / 2;
             let ask = |&server| {
                 let hash = self.ask(Request::Hash, Some(server), until, |reply| match reply {
-                    Reply::DigestWithoutAnswers(index, hash) => Ok(Some((index, hash))),
+                    Reply::OrderedDigest(index, hash) => Ok(Some((index, hash))),
                     _ => Ok(None),
                 });
                 (server, hash)

@@ -178,15 +178,18 @@ impl Applier {
         let keep = self.hash_keeper();
         self.with_state(move |state| {
             let began = Clock::start();
-            let digest = catch_panic(|| state.digest());
+            let digest = catch_panic(|| match occasion {
+                Occasion::Period => state.digest().map(|digest| (digest, None)),
+                Occasion::Mark => state.ordered_digest().map(|ordered| (ordered.digest, Some(ordered.hash()))),
+            });
             shared.hash_budget.locked().end(began.elapsed());
 
-            let Ok(Ok(digest)) = digest else { return };
+            let Ok(Ok((digest, with_order))) = digest else { return };
             keep(digest.content);
             shared.values.store(digest.values, Ordering::Relaxed);
             _ = inputs.send(Input::Hashed(Hashed { index, hash: digest.content, replaced }));
-            if occasion == Occasion::Mark {
-                *shared.marked.locked() = Some((index, digest.hash()));
+            if let Some(hash) = with_order {
+                *shared.marked.locked() = Some((index, hash));
             }
         });
     }

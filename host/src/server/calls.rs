@@ -143,6 +143,7 @@ pub(crate) fn applied(reply: Reply) -> Result<Applied, Error> {
         | Reply::EarlierDigest(..)
         | Reply::Digest(..)
         | Reply::DigestWithoutAnswers(..)
+        | Reply::OrderedDigest(..)
         | Reply::Again(_)
         | Reply::Unreadable(_) => Err(Error::Unknown("the reply is invalid".into())),
     }

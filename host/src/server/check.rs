@@ -6,7 +6,6 @@ use std::sync::Arc;
 use super::applier::Applier;
 use super::saving::Saving;
 use crate::encoding::Oldest;
-use crate::encoding::digest::Digest;
 use crate::error::catch_panic;
 use crate::net::link::Check;
 use crate::sys::Locked;
@@ -33,10 +32,10 @@ impl Applier {
             return;
         }
 
-        // This is the hash of `compare`, so the order in lists counts.
+        // This is the hash of `compare`, so the order in sequences counts.
         let shared = Arc::clone(&self.shared);
         self.with_state(move |state| {
-            let hash = catch_panic(|| state.digest()).flatten().map(Digest::hash);
+            let hash = catch_panic(|| state.ordered_digest()).flatten().map(|ordered| ordered.hash());
             shared.own_check.locked().hash = Some(hash);
         });
 

@@ -12,7 +12,7 @@ use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
 use crate::encoding::Source;
-use crate::net::link::{About, Check};
+use crate::net::link::{About, Check, Release};
 use crate::state::any::AnyState;
 use crate::sys::Locked;
 
@@ -103,6 +103,8 @@ impl Shared {
             is_at_least_0_1_5: true,
             earlier_check: Check::Running,
             is_at_least_0_1_6: true,
+            check_of_0_1_6: Check::Running,
+            release: Release::OWN,
             // A check begins before its mark counts as applied. In this order, a running check never looks like a missed one.
             check: self.own_check.locked().check,
             lost_data: *self.lost_data.locked(),

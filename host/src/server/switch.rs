@@ -14,7 +14,7 @@ use raftarium_core::{Instant, LogIndex, NodeId, Payload, Term};
 use super::Server;
 use super::proposals::FRESH;
 use crate::encoding::Oldest;
-use crate::net::link::{About, Check};
+use crate::net::link::{About, Check, Release};
 use crate::state::control::{self, Control};
 
 /// The pause after a failed check. A check blocks commands like a snapshot, and only an operator can remove its obstacle.
@@ -182,7 +182,7 @@ impl Server {
             if about.version != self.service.version {
                 return Err(Obstacle::OtherVersion(id, about.version));
             }
-            if !about.is_at_least_0_1_6 {
+            if about.release < Release::V0_1_7 {
                 return Err(Obstacle::EarlierRelease(id));
             }
             if about.is_halted {
@@ -240,7 +240,8 @@ impl fmt::Display for Obstacle {
                 f,
                 "{one} and {other} have different data after entry {index}. Go back to the earlier program, and run `compare`. \
                  If the data is the same there, `migrate` and `apply` of the new program don't give the same state. The \
-                 order in a list counts, so sort what they take from a hash map"
+                 order in a sequence counts, so sort what they take from a hash map. If a type of yours has no order, write it \
+                 sorted"
             ),
         }
     }

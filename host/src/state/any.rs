@@ -14,6 +14,7 @@ use super::spool::Spool;
 use super::{Skip, State, Step};
 use crate::encoding::Encoding;
 use crate::encoding::digest::Digest;
+use crate::encoding::order::Ordered;
 use crate::machine::{At, StateMachine};
 
 /// A [`StateMachine::Answer`].
@@ -40,6 +41,7 @@ pub(crate) trait AnyState: Send {
     fn apply(&mut self, entry: &Entry, skip: Option<Skip>) -> Step;
     fn copy(&self) -> Option<Box<dyn AnyState>>;
     fn digest(&self) -> Result<Digest, String>;
+    fn ordered_digest(&self) -> Result<Ordered, String>;
     fn freeze(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<FinishSave, String>;
 }
 
@@ -86,6 +88,10 @@ impl<M: StateMachine> AnyState for State<M> {
 
     fn digest(&self) -> Result<Digest, String> {
         State::digest(self)
+    }
+
+    fn ordered_digest(&self) -> Result<Ordered, String> {
+        State::ordered_digest(self)
     }
 
     fn freeze(&self, encoding: Encoding, detail: Detail, folder: &Path) -> Result<FinishSave, String> {

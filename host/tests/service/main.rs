@@ -6,6 +6,7 @@ mod halted;
 #[path = "../limits.rs"]
 mod limits;
 mod operating;
+mod order;
 mod problems;
 mod repairs;
 mod snapshots;

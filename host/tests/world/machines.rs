@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::net::IpAddr;
+use std::sync::Arc;
 use std::time::SystemTime;
 
 use bytesize::ByteSize;
@@ -357,10 +358,29 @@ impl StateMachine for Deaf {
 /// Its list gets the order of a hash set.
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Shuffled {
-    queue: Vec<u64>,
+    queue: Arc<Vec<u64>>,
 }
 
 machine!(Shuffled, |state, _number| {
-    state.queue = HashSet::<u64>::from_iter(0..20).into_iter().collect();
+    state.queue = Arc::new(HashSet::<u64>::from_iter(0..20).into_iter().collect());
     0
 });
+
+/// A right state machine, whose hash set is written as a list.
+#[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(from = "Vec<u64>", into = "Vec<u64>")]
+pub(crate) struct Hidden(HashSet<u64>);
+
+impl From<Vec<u64>> for Hidden {
+    fn from(list: Vec<u64>) -> Self {
+        Self(list.into_iter().collect())
+    }
+}
+
+impl From<Hidden> for Vec<u64> {
+    fn from(hidden: Hidden) -> Self {
+        hidden.0.into_iter().collect()
+    }
+}
+
+machine!(Hidden, |state, number| u64::from(state.0.insert(number)));

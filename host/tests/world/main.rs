@@ -9,8 +9,8 @@ use std::any::type_name;
 use std::ops::Range;
 
 use machines::{
-    Clocked, Deaf, Forgetful, Hashed, Quota, Recent, Second, Shop, Shuffled, Sum, Undeclared, Unsent, accounts, add,
-    later, later_accounts, order, size,
+    Clocked, Deaf, Forgetful, Hashed, Hidden, Quota, Recent, Second, Shop, Shuffled, Sum, Undeclared, Unsent, accounts,
+    add, later, later_accounts, order, size,
 };
 use raftarium::StateMachine;
 use raftarium::testing::{Fault, Test};
@@ -25,6 +25,7 @@ fn check(seeds: Range<u64>, faults: &[Fault]) {
         match seed % 4 {
             0 => {
                 run(Test::<Sum>::new(add), seed, faults);
+                run(Test::<Hidden>::new(|dice| dice.below(12)), seed, faults);
                 run(Test::<Recent>::new(|dice| dice.below(900)), seed, faults);
             }
             1 => {
