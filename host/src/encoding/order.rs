@@ -113,13 +113,21 @@ fn ignores_order<T: Serialize + DeserializeOwned>(
     let read = |bytes: &[u8]| {
         let read: T = decode(bytes, Source::Admitted).ok()?;
         let (digest, found) = Digest::with_observer(&read, || Found { site, open: vec![], sequences: vec![] }).ok()?;
-        Some((digest.content, found.sequences))
+        Some((read, digest.content, found.sequences))
     };
     let hash = |elements: &Vec<u64>| elements.iter().copied().fold(0, chain);
     let total = |sequences: &[Vec<u64>]| sequences.iter().map(hash).fold(0, u64::wrapping_add);
 
     let mut sample = Sample::of(value, &example.route, kept)?;
-    let (content, before) = read(&encode_as(&sample, Encoding::Named).ok()?)?;
+    let (copy, content, before) = read(&encode_as(&sample, Encoding::Named).ok()?)?;
+
+    // If the content depends on the order, then the order has a meaning.
+    let total_after = |bytes: &[u8]| read(bytes).filter(|read| read.1 == content).map(|(.., after)| total(&after));
+
+    // Two elements that collide at the end of a table swap their places at each reading, and so would follow a rotation.
+    if total_after(&encode_as(&copy, Encoding::Named).ok()?)? != total(&before) {
+        return Some(true);
+    }
 
     // The sample can have several sequences at this site. If they are lists, exactly one of them comes back rotated.
     let (total_before, mut expected) = (total(&before), BTreeSet::new());
@@ -134,10 +142,8 @@ fn ignores_order<T: Serialize + DeserializeOwned>(
 
     let (rotated, mut pairs) = (encode_as(&sample, Encoding::Named).ok()?, 0);
     while pairs < PAIRS {
-        // If the content depends on the order, then the order has a meaning.
-        let (_, after) = read(&rotated).filter(|(content_after, _)| *content_after == content)?;
-        let total_after = total(&after);
-        match expected.range((total_after, 0)..=(total_after, usize::MAX)).next() {
+        let total = total_after(&rotated)?;
+        match expected.range((total, 0)..=(total, usize::MAX)).next() {
             Some((_, kept_pairs)) => pairs += kept_pairs,
             None => return Some(true),
         }

@@ -204,6 +204,15 @@ fn the_capacity_of_a_hidden_set_with_a_fixed_hasher_does_not_count() {
 }
 
 #[test]
+fn a_short_hidden_set_with_a_fixed_hasher_has_the_same_hash_after_a_restart() {
+    for (count, first) in (2..5).flat_map(|count| (0..100).map(move |first| (count, first))) {
+        let set = AsVec(all::<FixedSet>((first..first + count).collect()));
+        let read = AsVec(FixedSet::from_iter(set.0.iter().copied()));
+        assert_eq!(hash(&set), hash(&read), "{:?}", set.0);
+    }
+}
+
+#[test]
 fn the_order_inside_an_element_belongs_to_that_element() {
     let (up, down) = (|| vec![1, 2], || vec![2, 1]);
     assert_ne!(hash(&vec![up(), down()]), hash(&vec![down(), up()]));
