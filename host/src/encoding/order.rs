@@ -64,6 +64,7 @@ pub(crate) struct Experiments(BTreeMap<(&'static str, Site, Option<u64>), bool>)
 /// A digest with the order of the sequences.
 pub(crate) struct Ordered {
     pub(crate) digest: Digest,
+    #[cfg_attr(not(feature = "testing"), expect(dead_code, reason = "only the simulated world names a position"))]
     pub(super) unordered: Unordered,
 }
 
