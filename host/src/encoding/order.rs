@@ -112,7 +112,7 @@ fn ignores_order<T: Serialize + DeserializeOwned>(
     kept: usize,
 ) -> Option<bool> {
     let read = |bytes: &[u8]| {
-        let read: T = decode(bytes, Source::Admitted).ok()?;
+        let read: T = decode(bytes, Source::SameVersion).ok()?;
         let (digest, found) = Digest::with_observer(&read, || Found { site, open: vec![], sequences: vec![] }).ok()?;
         Some((read, digest.content, found.sequences))
     };
