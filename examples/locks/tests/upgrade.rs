@@ -23,7 +23,7 @@ const NAMED_COMMAND: &[u8] = b"\xff\xff\xffCBOR\0\xfe";
 /// Build the program of the earlier release outside the repository, and name it in `RAFTARIUM_EARLIER_LOCKS`:
 ///
 /// ```text
-/// mkdir ../earlier && git archive 496930bf | tar -x -C ../earlier
+/// mkdir ../earlier && git archive c65c9103 | tar -x -C ../earlier
 /// (cd ../earlier && cargo build --locked -p raftarium-locks)
 /// RAFTARIUM_EARLIER_LOCKS=$PWD/../earlier/target/debug/locks cargo test -p raftarium-locks by_hand_ -- --ignored --nocapture
 /// ```
