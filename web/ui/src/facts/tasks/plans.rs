@@ -66,7 +66,8 @@ const TOO_FEW_DOWN: Setback =
     retry(JustSaved, "That write had more than three running servers. Write while two are down.");
 const BACK_TOO_EARLY: Setback =
     start_over(Not(&Down(2)), "More than three servers are running again. Write while two are down.");
-const FOLLOWER_BACK: Setback = start_over(
+/// A task that 0.1.2 has saved can be at this step without a crash, and must keep its progress.
+const FOLLOWER_BACK: Setback = retry(
     All(&[HasLeader, Not(&FollowerAway), Not(&Behind)]),
     "All servers are running, and none has missed a write. Crash a follower, and then write.",
 );
@@ -89,7 +90,7 @@ const WRITE: Step = step(Saved, "Press Write.", &[NO_MAJORITY]);
 const CRASH_FOLLOWER: Step =
     step(Any(&[FollowerAway, Behind]), "Click a follower to crash it.", &[NO_MAJORITY, NOBODY_MISSED]);
 const MISS_WRITE: Step =
-    step(Behind, "Press Write while a follower is down.", &[NO_MAJORITY, FOLLOWER_BACK, NOBODY_MISSED]);
+    step(Behind, "Press Write while a follower is down.", &[NO_MAJORITY, NOBODY_MISSED, FOLLOWER_BACK]);
 
 /// The first task is for a cluster that has left a lesson in the middle. The last five are for learners who have finished the
 /// tour, which has already shown them the usual tasks of these lessons. A stored task has a position in this list.

@@ -125,7 +125,7 @@ fn an_attempt_that_misses_the_goal_says_why_and_leads_to_the_right_hint() {
         (1, &[Last, Last, Last, WRITE, MOMENT], 2, "needs three"),
         (1, &[Last, Last, Last, WRITE, MOMENT, HEAL, MOMENT], 1, "more than three"),
         (2, &[Line(1, 1), Wait(20), HEAL, WHILE], 1, "heartbeats"),
-        (3, &[Last, MOMENT, Crashed, WRITE, MOMENT], 1, "Every server"),
+        (3, &[Last, MOMENT, Crashed, WRITE, MOMENT], 2, "Every server"),
         (4, &old_leader_repairs, 1, "caught up"),
         (5, &[Leader, Wait(20), HEAL, WHILE], 1, "only one leader"),
         (6, &[Last, Last, Last, WRITE, MOMENT, HEAL, MOMENT], 1, "majority has stored"),

@@ -105,13 +105,13 @@ fn each_task_ends_after_its_steps_and_not_before() {
 }
 
 #[test]
-fn a_step_that_the_learner_undoes_is_no_longer_counted() {
-    for (lesson, servers) in [(1, &[4, 5][..]), (3, &[5]), (4, &[5])] {
+fn a_learner_who_undoes_a_step_is_told_what_to_do() {
+    for (lesson, servers, step) in [(1, &[4, 5][..], 1), (3, &[5], 2), (4, &[5], 2)] {
         let begun = play(open(lesson, ""), &(crash(servers), 100));
         assert_eq!(task(&begun).position().0, 2, "task {lesson}");
 
         let undone = task(&play(begun, &(restart(&[5]), 100)));
-        assert_eq!((undone.position().0, undone.setback().is_some()), (1, true), "task {lesson}");
+        assert_eq!((undone.position().0, undone.setback().is_some()), (step, true), "task {lesson}");
     }
 }
 
