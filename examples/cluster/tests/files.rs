@@ -216,8 +216,10 @@ fn a_damaged_snapshot_is_never_installed() {
     leader.send(&encode(&message).expect("short")).expect("the server listens");
     let output = server.join().expect("it ends");
     let said = String::from_utf8_lossy(&output.stderr);
+    // A server that times out before the snapshot arrives first reports that it can't reach the others.
+    let reason = said.lines().last().unwrap_or_default();
     assert!(
-        output.status.code() == Some(1) && said.starts_with("cluster: the leader's snapshot: its checksum"),
+        output.status.code() == Some(1) && reason.starts_with("cluster: the leader's snapshot: its checksum"),
         "{said}"
     );
 
