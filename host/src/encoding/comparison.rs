@@ -7,14 +7,14 @@
 //!
 //! A type can declare a name that it never writes: an alias, or a field that it drops on purpose. It is trusted with that field.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
 use super::digest::{fold, unordered_hash};
 use super::place::Place;
-use super::tokens::{Lexer, Splitter, Token};
+use super::tokens::{Lexer, NameSet, Splitter, Token};
 use super::writer::{Dialect, Writable, Writer};
 
 /// The sum of the hashes of the values on each path.
@@ -22,7 +22,7 @@ type Sums = BTreeMap<u64, u64>;
 
 /// Fails with the first stored value that `value` has lost. `undeclared` has the numbers of the stored names that were read
 /// without a type that declares them.
-pub(super) fn compare(stored: &[u8], undeclared: &BTreeSet<usize>, value: &dyn Writable) -> Result<(), String> {
+pub(super) fn compare(stored: &[u8], undeclared: &NameSet, value: &dyn Writable) -> Result<(), String> {
     if is_written_as(stored, value) {
         return Ok(());
     }
@@ -127,7 +127,7 @@ impl Write for Expected<'_> {
 /// What the type has made of the stored names.
 #[derive(Clone, Copy)]
 struct Reading<'a> {
-    undeclared: &'a BTreeSet<usize>,
+    undeclared: &'a NameSet,
     /// The paths that the value writes again.
     written: &'a Sums,
 }
@@ -243,7 +243,7 @@ impl<'a, F: FnMut(Leaf)> Walk<'a, F> {
     }
 
     fn is_declared(&self, name: usize) -> bool {
-        self.reading.is_some_and(|reading| !reading.undeclared.contains(&name))
+        self.reading.is_some_and(|reading| !reading.undeclared.contains(name))
     }
 
     /// Enters the field or the variant whose name has this number.

@@ -17,7 +17,7 @@ use super::comparison::{TO_ELEMENT, TO_KEY, TO_VALUE, extend_path, is_written_as
 use super::doubts::without_wrappers;
 use super::place::Place;
 use super::reader::Reader;
-use super::tokens::{Lexer, Splitter, Token};
+use super::tokens::{Lexer, NameSet, Splitter, Token};
 use super::writer::{Dialect, Part, Treatment, Writable, Writer};
 
 /// Fails with the first name in `stored` that `value` has lost. `reader` has made the one from the other.
@@ -117,7 +117,7 @@ struct Walk<'a> {
     known: &'a Layout,
     found: Layout,
     /// For stored tokens, the numbers of the names that were read without a declaration. `None` for written tokens.
-    undeclared: Option<&'a BTreeSet<usize>>,
+    undeclared: Option<&'a NameSet>,
     uses: UsesByName,
     open: Vec<Container>,
     count: u64,
@@ -126,7 +126,7 @@ struct Walk<'a> {
 }
 
 impl<'a> Walk<'a> {
-    fn new(known: &'a Layout, undeclared: Option<&'a BTreeSet<usize>>) -> Self {
+    fn new(known: &'a Layout, undeclared: Option<&'a NameSet>) -> Self {
         Self {
             known,
             found: Layout::default(),
@@ -171,7 +171,7 @@ impl<'a> Walk<'a> {
     }
 
     fn is_in_doubt(&self, name: usize) -> bool {
-        self.undeclared.is_none_or(|undeclared| undeclared.contains(&name))
+        self.undeclared.is_none_or(|undeclared| undeclared.contains(name))
     }
 
     fn next_slot(&self) -> Slot {

@@ -11,6 +11,7 @@ use super::doubts::Doubts;
 use super::input::{Input, Stream};
 use super::place::explain_error;
 use super::reader::{Matching, Reader, Share};
+use super::tokens::NameSet;
 use super::writer::{Dialect, Field, Part, Treatment, Writable, Writer};
 use super::{Readable, Source, comparison, lost_names};
 
@@ -124,7 +125,7 @@ fn take_compared<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T
 
 /// Names the first value in `stored` that has changed in `read`, if the tokens show one.
 pub(crate) fn first_change(stored: &[u8], read: &impl Serialize) -> Option<String> {
-    comparison::compare(stored, &BTreeSet::new(), read).err()
+    comparison::compare(stored, &NameSet::default(), read).err()
 }
 
 /// Takes a value whose type can't be written. The doubts must be settled with the value that is made of it.

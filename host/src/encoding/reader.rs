@@ -13,7 +13,7 @@ use serde::de::{self, Deserialize, DeserializeSeed, Deserializer, Error as _, Vi
 use super::READABLE;
 use super::doubts::Doubts;
 use super::input::Input;
-use super::tokens::Token;
+use super::tokens::{NameSet, Token};
 
 /// The deepest nesting in a value whose type doesn't say what it expects, such as JSON. Deeper bytes could overflow the stack.
 const DEPTH_MAX: usize = 256;
@@ -40,7 +40,7 @@ pub(super) struct Reader<'de> {
     pub(super) input: Input<'de>,
     pub(super) doubts: Doubts,
     /// The numbers of the names that were read without a type that declares them.
-    pub(super) undeclared: BTreeSet<usize>,
+    pub(super) undeclared: NameSet,
     /// The names of the stored fields that a struct has ignored, by the Rust type of that struct.
     ignored: BTreeMap<&'static str, BTreeSet<String>>,
     /// Whether a buffer of `serde` may have taken a name.
@@ -65,7 +65,7 @@ impl<'de> Reader<'de> {
         Self {
             input,
             doubts: Doubts::default(),
-            undeclared: BTreeSet::new(),
+            undeclared: NameSet::default(),
             ignored: BTreeMap::new(),
             has_buffered: false,
             has_nested_none: false,

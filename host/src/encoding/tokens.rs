@@ -6,8 +6,14 @@
 //!
 //! The exact encoding of release 0.1.3 has only the tags up to `BYTES`. It writes structs as maps, and names as texts.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
 use std::ops::Range;
+
+/// A reader or a writer makes room for this many names at once. Most commands have fewer, and growing in steps would cost more than
+/// reading them.
+pub(super) const USUAL_NAMES: usize = 16;
+const USUAL_NAME_BYTES: usize = 16;
 
 /// The first byte of each token. Files store these numbers.
 pub(super) mod tag {
@@ -193,6 +199,10 @@ impl Lexer {
             }
             tag::NEW_NAME => {
                 let position = cursor.unsigned()?;
+                if self.names.is_empty() {
+                    self.names.reserve(USUAL_NAMES);
+                    self.texts.reserve(USUAL_NAMES * USUAL_NAME_BYTES);
+                }
                 let start = self.texts.len();
                 self.texts.push_str(cursor.text()?);
                 self.names.push(Name { text: start..self.texts.len(), position });
@@ -206,6 +216,32 @@ impl Lexer {
 
     const fn known_name(&self, number: usize) -> Result<Token, BadToken> {
         if number < self.names.len() { Ok(Token::Name(number)) } else { Err(BadToken::Invalid) }
+    }
+}
+
+/// A set of the numbers of names. It allocates nothing for the first 64 names.
+#[derive(Default)]
+pub(super) struct NameSet {
+    first: u64,
+    later: BTreeSet<usize>,
+}
+
+impl NameSet {
+    #[inline]
+    pub(super) fn insert(&mut self, number: usize) {
+        if number < 64 {
+            self.first |= 1 << number;
+        } else {
+            self.later.insert(number);
+        }
+    }
+
+    pub(super) fn contains(&self, number: usize) -> bool {
+        if number < 64 { self.first & (1 << number) != 0 } else { self.later.contains(&number) }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.first == 0 && self.later.is_empty()
     }
 }
 

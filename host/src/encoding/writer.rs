@@ -10,7 +10,7 @@ use serde::de::value::Error;
 use serde::ser::{self, Error as _, Serializer};
 
 use super::READABLE;
-use super::tokens::tag;
+use super::tokens::{USUAL_NAMES, tag};
 
 /// The writer passes its bytes on in parts of about this size, which stay in the processor's cache.
 const PART: usize = 64 << 10;
@@ -246,6 +246,9 @@ impl<'a> Writer<'a> {
     fn uncached_name(&mut self, text: &'static str, position: u32) -> usize {
         let known = self.names.iter().position(|name| name.position == position && name.text == text);
         let number = known.unwrap_or(self.names.len());
+        if self.names.is_empty() {
+            self.names.reserve(USUAL_NAMES);
+        }
         if known.is_none() {
             self.names.push(Name { text, position });
         }
