@@ -7,27 +7,43 @@
 //!
 //! `serde` writes two kinds of names as texts: the fields of a flattened struct, and the tag of an enum. It passes them as a plain
 //! `str`, which no field and no key of a collection can have as its type. The writer marks them, and the marks give the [`Layout`].
+//!
+//! A hand-written `Serialize` can pass a value as a plain `str`, too. So a text that has disappeared gets a *probe*: the value is read
+//! again with a number in the place of that text. `serde` takes the number for an unknown name, so a lost name gives the same value
+//! again. A type that holds the text fails, or gives another value.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
 use xxhash_rust::xxh3::xxh3_64;
 
-use super::comparison::{TO_ELEMENT, TO_KEY, TO_VALUE, extend_path, is_written_as, value_hash};
+use super::comparison::{TO_ELEMENT, TO_KEY, TO_VALUE, distance, extend_path, is_written_as, value_hash};
 use super::doubts::without_wrappers;
 use super::place::Place;
 use super::reader::Reader;
-use super::tokens::{Lexer, NameSet, Splitter, Token};
+use super::tokens::{Lexer, NameSet, Span, Splitter, Token};
 use super::writer::{Dialect, Part, Treatment, Writable, Writer};
 
+/// The most texts in one value that get a probe, each of which reads the whole value. A type loses few names, but it can have any
+/// number of keys in another form. Further texts count as kept.
+const PROBES_MAX: usize = 16;
+
+/// Reads bytes with the type and the matching of the checked value, and writes the result. `None` if the type can't read them.
+pub(super) type Rewrite<'a> = &'a dyn Fn(&[u8]) -> Option<Vec<u8>>;
+
 /// Fails with the first name in `stored` that `value` has lost. `reader` has made the one from the other.
-pub(super) fn check(stored: &[u8], reader: &Reader<'_>, value: &dyn Writable) -> Result<(), String> {
+pub(super) fn check(
+    stored: &[u8],
+    reader: &Reader<'_>,
+    value: &dyn Writable,
+    rewrite: Rewrite<'_>,
+) -> Result<(), String> {
     if is_written_as(stored, value) {
         return Ok(());
     }
 
     let (mut written, layout) = count_written(value, reader, &Layout::default())?;
-    if !layout.fixed.is_empty() {
+    if !layout.fixed.is_empty() || !layout.tags.is_empty() {
         written = count_written(value, reader, &layout)?.0;
     }
 
@@ -37,12 +53,55 @@ pub(super) fn check(stored: &[u8], reader: &Reader<'_>, value: &dyn Writable) ->
         .map_err(|error| error.to_string())?;
 
     // A name without a value may disappear, and a value may have the form `None` on this machine.
-    let lost = walk.uses.iter().filter(|(name, stored)| {
-        let written = written.get(*name).copied().unwrap_or_default();
-        stored.all > written.all && stored.with_value > written.with_value
-    });
-    let Some(token) = lost.filter_map(|(_, uses)| uses.first_in_doubt).min() else { return Ok(()) };
-    Err(Place::of(stored, token).loss())
+    let mut missing = vec![];
+    for (name, uses) in &walk.uses {
+        let written = written.get(name).copied().unwrap_or_default();
+        if uses.all > written.all && uses.with_value > written.with_value {
+            missing.extend(uses.first_in_doubt.map(|(token, form)| (token, form, written.all > 0)));
+        }
+    }
+    missing.sort_unstable_by_key(|(token, ..)| *token);
+
+    let mut probes = Probes { stored, value, rewrite, left: PROBES_MAX };
+    for (token, form, is_written) in missing {
+        let is_lost = match form {
+            Form::Name => true,
+            // One variant can lose a field that another variant keeps, so a probe of its first use would prove nothing.
+            Form::Key(key) => is_written || reader.has_ignored_anywhere(key.of(stored)) || probes.is_unknown(key),
+            // An enum needs the key of its tag. That tells a tag from a text that a type writes but never reads.
+            Form::Tag { key, text } => {
+                !is_written && probes.is_unknown(text) && key.is_none_or(|key| !probes.is_same_without(key))
+            }
+        };
+        if is_lost {
+            return Err(Place::of(stored, token).loss());
+        }
+    }
+    Ok(())
+}
+
+struct Probes<'a> {
+    stored: &'a [u8],
+    value: &'a dyn Writable,
+    rewrite: Rewrite<'a>,
+    left: usize,
+}
+
+impl Probes<'_> {
+    /// Whether the type takes this stored text for an unknown name.
+    fn is_unknown(&mut self, text: Span) -> bool {
+        let Some(left) = self.left.checked_sub(1) else { return false };
+        self.left = left;
+        self.is_same_without(text)
+    }
+
+    fn is_same_without(&self, text: Span) -> bool {
+        let is_same = |written: Vec<u8>| distance(&written, self.value) == Ok(0);
+
+        // A default such as the current time differs in each reading. Another value then doesn't show that the text was used.
+        (self.rewrite)(&text.replaced_by_number(self.stored))
+            .is_some_and(|written| is_same(written) || !(self.rewrite)(self.stored).is_some_and(is_same))
+    }
 }
 
 fn count_written(value: &dyn Writable, reader: &Reader<'_>, known: &Layout) -> Result<(UsesByName, Layout), String> {
@@ -64,20 +123,34 @@ struct Layout {
     structs: BTreeSet<u64>,
     /// The paths of maps, also flattened ones. Their keys are values, and may have another form.
     maps: BTreeSet<u64>,
-    /// The paths of fields that a type fills by itself, so that it holds only an equal value. These are the fields that it writes
-    /// but never reads, and the tag of a unit variant, which `#[serde(other)]` puts in the place of any unknown variant.
+    /// The paths of fields that a type writes but never reads, so that it holds only an equal value.
     fixed: BTreeSet<u64>,
+    /// The fields that may be the tag of a unit variant, which `#[serde(other)]` puts in the place of any unknown variant.
+    tags: BTreeSet<u64>,
 }
 
-/// The key is a hash of a name and its path. In a fixed field, each value counts as a name.
+/// The key is a hash of a name and its path. In a fixed field and in a tag, each value counts as a name.
 type UsesByName = BTreeMap<u64, Uses>;
 
 #[derive(Clone, Copy, Default)]
 struct Uses {
     all: u64,
     with_value: u64,
-    /// The number of tokens up to the first stored value of the name, unless a type declares the name.
-    first_in_doubt: Option<u64>,
+    /// The number of tokens up to the first stored value of the name, and its form there, unless a type declares the name.
+    first_in_doubt: Option<(u64, Form)>,
+}
+
+/// The way in which a name is stored.
+#[derive(Clone, Copy)]
+enum Form {
+    Name,
+    /// A text as a key in a flattened struct.
+    Key(Span),
+    /// A text as the value of a field. That field has a `key` if it is in a flattened struct.
+    Tag {
+        key: Option<Span>,
+        text: Span,
+    },
 }
 
 /// A list, a map or a struct that has begun.
@@ -88,7 +161,7 @@ struct Container {
     /// The place of the value that follows, after a key.
     entry: Option<Slot>,
     entries: u64,
-    /// The path of the last value that was a plain `str`.
+    /// The last field whose value was a plain `str`.
     literal: Option<u64>,
     /// The number of tokens up to its first value.
     first_value: Option<u64>,
@@ -100,6 +173,8 @@ struct Slot {
     path: u64,
     /// The name that the value belongs to, and whether that name is in doubt.
     name: Option<(u64, bool)>,
+    /// The text of that name, if it is a key.
+    key: Option<Span>,
     /// Whether it is inside a stored field that is marked as having its default.
     is_default: bool,
     /// Whether it is inside a fixed field whose name is in doubt.
@@ -108,7 +183,7 @@ struct Slot {
 
 impl Slot {
     fn inner(self, step: u64) -> Self {
-        Self { path: extend_path(self.path, step), name: None, ..self }
+        Self { path: extend_path(self.path, step), name: None, key: None, ..self }
     }
 }
 
@@ -148,7 +223,7 @@ impl<'a> Walk<'a> {
             Token::Default | Token::Some => {}
             Token::End => self.end_container(),
             Token::Name(number) if expects_key => self.begin_field(number, lexer, is_marked),
-            Token::Text(span) if expects_key => self.begin_entry(span.of(bytes), is_marked),
+            Token::Text(span) if expects_key => self.begin_entry(span, bytes, is_marked),
             Token::List | Token::Map | Token::Struct | Token::Flat => {
                 let slot = self.next_slot();
                 self.open.push(Container {
@@ -163,7 +238,7 @@ impl<'a> Walk<'a> {
             Token::Name(number) => {
                 let slot = self.next_slot();
                 let variant = extend_path(slot.path, xxh3_64(lexer.name(number).as_bytes()));
-                self.add(slot, (variant, slot.is_fixed || self.is_in_doubt(number)), Some(self.count));
+                self.add(slot, (variant, slot.is_fixed || self.is_in_doubt(number)), Form::Name, Some(self.count));
                 self.end_value(Some(self.count));
             }
             _ => self.scalar(token, bytes, last),
@@ -179,12 +254,12 @@ impl<'a> Walk<'a> {
         open.entry.unwrap_or_else(|| open.slot.inner(if open.start == Token::List { TO_ELEMENT } else { TO_KEY }))
     }
 
-    fn add(&mut self, slot: Slot, (name, is_in_doubt): (u64, bool), first_value: Option<u64>) {
+    fn add(&mut self, slot: Slot, (name, is_in_doubt): (u64, bool), form: Form, first_value: Option<u64>) {
         if !slot.is_default {
             let uses = self.uses.entry(name).or_default();
             uses.all += 1;
             uses.with_value += u64::from(first_value.is_some());
-            uses.first_in_doubt = uses.first_in_doubt.or(first_value.filter(|_| is_in_doubt));
+            uses.first_in_doubt = uses.first_in_doubt.or(first_value.zip(is_in_doubt.then_some(form)));
         }
     }
 
@@ -205,20 +280,20 @@ impl<'a> Walk<'a> {
         if open.start == Token::Map {
             open.first_value.get_or_insert(self.count);
             open.entry = Some(Slot { name: None, ..slot });
-            self.add(slot, (slot.path, is_in_doubt), Some(self.count));
+            self.add(slot, (slot.path, is_in_doubt), Form::Name, Some(self.count));
         }
     }
 
     /// Takes a text that is the key of a map, or the name of a field in a flattened struct.
-    fn begin_entry(&mut self, key: &[u8], is_marked: bool) {
+    fn begin_entry(&mut self, key: Span, bytes: &[u8], is_marked: bool) {
         let Some(open) = self.open.last_mut() else { return };
         let path = open.slot.path;
         let is_field = match self.undeclared {
             Some(_) => self.known.structs.contains(&path) && !self.known.maps.contains(&path),
             None => is_marked && open.start == Token::Flat,
         };
-        let name = is_field.then(|| (extend_path(path, xxh3_64(key)), true));
-        open.entry = Some(Slot { name, ..open.slot.inner(TO_VALUE) });
+        let name = is_field.then(|| (extend_path(path, xxh3_64(key.of(bytes))), true));
+        open.entry = Some(Slot { name, key: Some(key), ..open.slot.inner(TO_VALUE) });
 
         if !is_field {
             open.first_value.get_or_insert(self.count);
@@ -231,10 +306,20 @@ impl<'a> Walk<'a> {
         if slot.is_fixed
             && let Some(value) = value_hash(token, bytes)
         {
-            self.add(slot, (extend_path(slot.path, value), true), Some(self.count));
+            self.add(slot, (extend_path(slot.path, value), true), Form::Name, Some(self.count));
         }
-        if let Some(open) = self.open.last_mut().filter(|_| last == Token::Default) {
-            open.literal = Some(slot.path);
+        if let (Token::Text(text), Some((field, is_in_doubt))) = (token, slot.name) {
+            if self.known.tags.contains(&field) {
+                let variant = extend_path(field, xxh3_64(text.of(bytes)));
+                self.add(slot, (variant, is_in_doubt), Form::Tag { key: slot.key, text }, Some(self.count));
+            }
+
+            // A flattened enum has its tag among the other fields.
+            match self.open.last_mut().filter(|_| last == Token::Default) {
+                Some(open) if open.start == Token::Flat => _ = self.found.tags.insert(field),
+                Some(open) => open.literal = Some(field),
+                None => {}
+            }
         }
 
         match (last, token) {
@@ -250,7 +335,7 @@ impl<'a> Walk<'a> {
             self.found.structs.insert(closed.slot.path);
         }
         if closed.start == Token::Struct && closed.entries == 1 {
-            self.found.fixed.extend(closed.literal);
+            self.found.tags.extend(closed.literal);
         }
         self.end_value(closed.first_value);
     }
@@ -263,7 +348,7 @@ impl<'a> Walk<'a> {
         if let Some(slot) = open.entry.take() {
             open.entries += 1;
             if let Some(name) = slot.name {
-                self.add(slot, name, first_value);
+                self.add(slot, name, slot.key.map_or(Form::Name, Form::Key), first_value);
             }
         } else if open.start != Token::List {
             open.entry = Some(open.slot.inner(TO_VALUE));

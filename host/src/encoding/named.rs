@@ -9,6 +9,7 @@ use serde::de::DeserializeOwned;
 use super::digest::Digest;
 use super::doubts::Doubts;
 use super::input::{Input, Stream};
+use super::lost_names::Rewrite;
 use super::place::explain_error;
 use super::reader::{Matching, Reader, Share};
 use super::tokens::NameSet;
@@ -73,8 +74,10 @@ fn take_own<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, Str
     let (mut first_error, mut closest) = (None, None);
     for matching in ALSO_BY_POSITIONS.iter().copied() {
         let mut reader = Reader::new(Input::whole(all), matching);
-        let attempt = read::<T>(&mut reader, all)
-            .and_then(|value| Ok((judge(&all[..reader.input.position()], &reader, matching, &value)?, value)));
+        let attempt = read::<T>(&mut reader, all).and_then(|value| {
+            let stored = &all[..reader.input.position()];
+            Ok((judge(stored, &reader, matching, &value, &|bytes| rewrite::<T>(bytes, matching))?, value))
+        });
 
         match attempt {
             Ok((0, value)) => {
@@ -102,12 +105,26 @@ fn take_own<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, Str
 }
 
 /// Fails if `value` has lost a stored name. Otherwise, returns its distance from `stored`, or 0 if no other matching can be right.
-fn judge(stored: &[u8], reader: &Reader<'_>, matching: Matching, value: &dyn Writable) -> Result<usize, String> {
+fn judge(
+    stored: &[u8],
+    reader: &Reader<'_>,
+    matching: Matching,
+    value: &dyn Writable,
+    rewrite: Rewrite<'_>,
+) -> Result<usize, String> {
     if !reader.has_only_declared_names() {
-        lost_names::check(stored, reader, value)?;
+        lost_names::check(stored, reader, value, rewrite)?;
     }
     let is_certain = matching == Matching::Names && !reader.has_nested_none && !reader.doubts.has_unknown_name();
     if is_certain { Ok(0) } else { comparison::distance(stored, value) }
+}
+
+/// Reads a value, and returns the bytes that it writes.
+fn rewrite<T: Serialize + DeserializeOwned>(bytes: &[u8], matching: Matching) -> Option<Vec<u8>> {
+    let value: T = Reader::new(Input::whole(bytes), matching).read().ok()?;
+    let mut written = vec![];
+    Writer::new(&mut written, Dialect::Named).write(&value).ok()?;
+    Some(written)
 }
 
 /// Takes a value with the first matching by names that keeps each stored value.

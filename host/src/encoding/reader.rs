@@ -100,6 +100,11 @@ impl<'de> Reader<'de> {
         self.ignored.get(owner).is_some_and(|names| names.contains(name))
     }
 
+    /// Whether any struct has ignored a stored field with this name.
+    pub(super) fn has_ignored_anywhere(&self, name: &[u8]) -> bool {
+        str::from_utf8(name).is_ok_and(|name| self.ignored.values().any(|names| names.contains(name)))
+    }
+
     /// Notes that no type declares the last token, which is a name.
     fn unknown_name(&mut self, token: Token) {
         self.doubts.add_unknown(self.input.text(token).unwrap_or_default(), self.input.taken);

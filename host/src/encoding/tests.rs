@@ -542,6 +542,83 @@ fn the_same_version_loses_no_variant() {
     for read in replayed_everywhere::<BTreeMap<String, AfterWithTag>>(&BTreeMap::from([("a", Tagged::<u8>::Empty)])) {
         assert!(read.as_ref().is_err_and(|why| why.contains("Empty")), "{read:?}");
     }
+    for read in replayed_everywhere::<AfterWithTag>(&Tagged::<u8>::Empty) {
+        assert!(read.as_ref().is_err_and(|why| why.contains("Empty")), "{read:?}");
+    }
+    assert!(
+        replayed::<(Flat<AfterWithTag>, Hour)>(&(Flat { id: 1, rest: AfterWithTag::Unknown }, in_berlin())).is_ok()
+    );
+}
+
+#[test]
+fn a_hand_written_type_may_pass_a_value_in_another_form_as_a_plain_str() {
+    use serde::ser::{SerializeMap as _, SerializeStruct as _};
+
+    #[derive(Debug, PartialEq, Deserialize)]
+    struct Keys(BTreeMap<Hour, u8>);
+    impl Serialize for Keys {
+        fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            let mut map = serializer.serialize_map(None)?;
+            self.0.iter().try_for_each(|(hour, count)| map.serialize_entry(hour.0.as_str(), count))?;
+            map.end()
+        }
+    }
+    /// With `LABEL`, it also writes a field that it never reads.
+    #[derive(Debug, PartialEq, Deserialize)]
+    struct Fields<const LABEL: bool> {
+        at: Hour,
+    }
+    impl<const LABEL: bool> Serialize for Fields<LABEL> {
+        fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+            let mut fields = serializer.serialize_struct("Fields", 1 + usize::from(LABEL))?;
+            fields.serialize_field("at", self.at.0.as_str())?;
+            if LABEL {
+                fields.serialize_field("label", self.at.0.as_str())?;
+            }
+            fields.end()
+        }
+    }
+
+    // The longest keys need two bytes for their length.
+    let keys = |hour: &str| Keys((0..=255).map(|count| (Hour(hour.repeat(256 - usize::from(count))), count)).collect());
+    for read in replayed_everywhere(&keys("13+01")) {
+        assert_eq!(read, Ok(keys("12Z")));
+    }
+    for read in replayed_everywhere(&Fields::<false> { at: in_berlin() }) {
+        assert_eq!(read, Ok(Fields::<false> { at: Hour("12Z".into()) }));
+    }
+    assert!(replayed::<Flat<Fields<true>>>(&Flat { id: 1, rest: Fields::<true> { at: in_berlin() } }).is_ok());
+}
+
+#[test]
+fn a_probe_hides_no_lost_field_of_a_flattened_struct() {
+    #[derive(Debug, Serialize, Deserialize)]
+    struct Stamped {
+        #[serde(default = "std::time::SystemTime::now")]
+        at: std::time::SystemTime,
+    }
+    #[derive(Debug, Serialize, Deserialize)]
+    struct NotFlat {
+        id: u8,
+    }
+    #[derive(Debug, Serialize, Deserialize)]
+    #[serde(tag = "op")]
+    enum Contact {
+        Keeps { mail: String },
+        Loses {},
+    }
+
+    let flat = |rest| Flat { id: 1, rest };
+    let long_name = "mail".repeat(40);
+    let contacts = [json!({"op": "Keeps", "mail": "a"}), json!({"op": "Loses", "mail": "b"})].map(flat);
+    for read in [
+        replayed::<Flat<Stamped>>(&flat(json!({"mail": "a"}))).map(drop),
+        replayed::<NotFlat>(&flat(json!({"mail": "a"}))).map(drop),
+        replayed::<Flat<Email>>(&flat(json!({long_name: "a"}))).map(drop),
+        replayed::<Vec<Flat<Contact>>>(&contacts).map(drop),
+    ] {
+        assert!(read.as_ref().is_err_and(|why| why.contains("mail")), "{read:?}");
+    }
 }
 
 #[test]

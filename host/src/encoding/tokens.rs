@@ -115,6 +115,13 @@ impl Span {
     pub(super) fn of(self, input: &[u8]) -> &[u8] {
         &input[self.start..self.end]
     }
+
+    /// Returns `input` with the number `u32::MAX` in the place of this text's token.
+    pub(super) fn replaced_by_number(self, input: &[u8]) -> Vec<u8> {
+        let bytes_of_length = (self.end - self.start).max(1).ilog2() as usize / 7 + 1;
+        [&input[..self.start - bytes_of_length - 1], &[tag::U64, 0xff, 0xff, 0xff, 0xff, 0x0f], &input[self.end..]]
+            .concat()
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]

@@ -39,7 +39,7 @@ pub(super) enum Part<'a> {
     Field(Field),
     /// A variant, or a text as the key of a map.
     Name(&'a str),
-    /// The start of a key or of the value of a field, if its type is a plain `str`.
+    /// The start of a key, or of the value of a field or an entry, if its type is a plain `str`.
     Literal,
     /// The last field or name is directly followed by `None`.
     NoValue,
@@ -149,7 +149,7 @@ impl<'a> Writer<'a> {
         Ok(())
     }
 
-    /// Writes a key or the value of a field.
+    /// Writes a key, or the value of a field or an entry.
     #[inline]
     fn value_or_literal<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
         if self.observer.is_some()
@@ -579,7 +579,7 @@ impl ser::SerializeMap for Parts<'_, '_> {
 
     #[inline]
     fn serialize_value<T: Serialize + ?Sized>(&mut self, value: &T) -> Done {
-        self.writer.value(value)
+        self.writer.value_or_literal(value)
     }
 
     #[inline]
