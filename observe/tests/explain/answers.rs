@@ -340,7 +340,7 @@ fn a_follower_that_returns_after_the_end_of_the_leaders_log_makes_no_gap() {
 fn a_leader_of_vault_that_never_becomes_active_takes_no_writes() {
     let report = cases::with_seed(14003).report();
     assert_eq!(report.main_incident().expect("an outage").to, None);
-    assert!(!report.text().contains("has a leader again"));
+    assert!(!report.text().contains("The cluster has a leader."));
 }
 
 #[test]

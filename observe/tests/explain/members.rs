@@ -58,8 +58,8 @@ fn a_server_that_has_left_stays_out_of_the_answer_whichever_log_is_missing() {
 fn an_outage_after_a_replacement_is_the_answer() {
     // The recording, its cause, and the start of its remedy.
     for (name, cause, remedy) in [
-        ("vault-2.0.1-replaced", "2 of 3 servers didn't run: s1 and s2.", "The cluster has a leader again."),
-        ("nomad-1.11.3-replaced", "2 of 3 servers didn't run: s1 and s2.", "The cluster has a leader again."),
+        ("vault-2.0.1-replaced", "2 of 3 servers didn't run: s1 and s2.", "The cluster has a leader."),
+        ("nomad-1.11.3-replaced", "2 of 3 servers didn't run: s1 and s2.", "The cluster has a leader."),
         ("vault-2.0.1-replaced-down", "2 of 3 servers don't run: s1 and s2.", "Start s1 and s2."),
         ("vault-2.0.1-replaced-sealed", "2 of 3 servers are sealed: s1 and s2.", "On s1 and s2, unseal"),
     ] {

@@ -140,6 +140,41 @@ fn a_restored_server_starts_with_its_restored_folder() {
 }
 
 #[test]
+fn a_restore_that_was_undone_is_told_in_the_past() {
+    let text = flat(&everyday_case("etcd-3.5.30-restore-undone").report().text());
+    for words in ["; earlier, s1 was restored", "had different cluster IDs. At 11:20:25.", "s1 started from a restored"]
+    {
+        assert!(text.contains(words), "{words}: {text}");
+    }
+    assert!(!text.contains("leader again"), "{text}");
+}
+
+#[test]
+fn members_without_a_line_about_their_own_recovery_are_only_called_listed() {
+    let state = &everyday_case("etcd-3.5.30-all-restored-two-down").report().state;
+    let listed = "8a54b87f9c473b8e and efe8cf2674ef39e1 in the new list of members";
+    assert!(state.ends_with(&format!("s1 was restored from a snapshot with {listed}")), "{state}");
+
+    // s4 was added after the restore.
+    let state = &everyday_case("etcd-3.4.16-restored").report().state;
+    assert!(state.ends_with("s1 was restored from a snapshot"), "{state}");
+
+    let all = everyday_case("vault-2.0.1-all-recovered");
+    assert!(all.report().state.ends_with("s1, s2 and s3 were recovered by force"), "{}", all.report().state);
+    assert!(report(&all.files[..2]).state.ends_with("were recovered by force with s3 in the new list of members"));
+}
+
+#[test]
+fn the_answer_says_which_data_folder_a_member_needs() {
+    for case in WHOLE.map(everyday_case) {
+        let remedy = &case.report().remedy;
+        assert!(remedy.contains("keeps its current data folder. Any other server must not return"), "{remedy}");
+    }
+    let remedy = &everyday_case("vault-2.0.1-all-recovered-two-down").report().remedy;
+    assert!(remedy.starts_with("Start s2 and s3. Give each server the data folder with which it last ran"), "{remedy}");
+}
+
+#[test]
 fn a_sealed_survivor_is_neither_started_nor_lost() {
     let text = flat(&everyday_case("vault-2.0.1-before-recovery").report().full_text());
     for words in ["don't run: v1 and v2.", "Start v1 and v2.", "On v1, v2 and v4, unseal", "--down v1,v2 --for"] {

@@ -154,7 +154,7 @@ fn servers_that_have_their_port_again_are_not_registered_anew() {
             let is_marked = cause.marks.iter().any(|mark| report.servers[mark.server].name == victim);
             assert!(is_marked && cause.text.contains(victim), "{}: {victim}", case.name);
         }
-        assert!(report.remedy.starts_with("The cluster has a leader again"), "{}: {}", case.name, report.remedy);
+        assert!(report.remedy.starts_with("The cluster has a leader."), "{}: {}", case.name, report.remedy);
     }
 }
 

@@ -59,6 +59,23 @@ fn the_first_step_is_whole_and_a_cut_plan_says_so(part: Part) {
 }
 test_in_two_parts!(the_first_step_is_whole_and_a_cut_plan_says_so);
 
+fn a_screen_that_starts_vault_also_unseals_it(part: Part) {
+    for case in recordings(part).filter(|case| case.report().system.starts_with("Vault")) {
+        let text = flat(&case.report().text());
+        let starts = text.contains("1. Start ") || text.contains("1. Restart ");
+        assert!(!starts || text.contains("unseal"), "{}: {text}", case.name);
+    }
+}
+test_in_two_parts!(a_screen_that_starts_vault_also_unseals_it);
+
+#[test]
+fn a_quotation_shows_why_it_is_there() {
+    let text = |name| flat(&cases::everyday_case(name).report().text());
+    assert!(text("etcd-3.5.30-two-clusters").contains("starting local member cluster-id=88ff810dce71ca11"));
+    assert!(text("vault-2.0.1-recovered-quick-rejoin").contains("A new start, shown by “proxy environment"));
+    assert!(text("vault-2.0.1-recovered-quick-rejoin").contains("(“Nonvoter” can be out of date)"));
+}
+
 fn an_answer_that_ends_without_a_leader_names_advise(part: Part) {
     for case in recordings(part) {
         let report = case.report();

@@ -33,7 +33,7 @@ fn one_absence_is_one_incident() {
     assert_eq!(effects, [Effect::NoLeader]);
     let alone = report(&with_seed(28044).files[1..2]);
     assert_eq!(alone.incidents.len(), 1, "{}", alone.text());
-    assert!(alone.said(&alone.lines[0]).ends_with("(a new start)"));
+    assert!(alone.said(&alone.lines[0]).starts_with("A new start"));
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn a_crash_loop_counts_all_its_victims() {
 fn an_uncertain_start_and_a_new_start_are_called_so() {
     let report = with_seed(30006).report();
     assert!(report.text().contains("between 12:01:14.287 and 12:01:24.532"), "{}", report.text());
-    assert!(report.said(&report.lines[0]).ends_with("(a new start)"));
+    assert!(report.said(&report.lines[0]).starts_with("A new start"));
 }
 
 #[test]

@@ -85,5 +85,6 @@ fn rqlite_names_its_leader_in_lines_of_its_own() {
 #[test]
 fn a_quoted_warning_that_only_shows_a_start_says_so() {
     let report = everyday_case("etcd-3.4.23-rolling-restart-then-majority-killed").report();
-    assert!(report.said(&report.lines[0]).ends_with("default route (a new start)"), "{}", report.text());
+    let said = report.said(&report.lines[0]);
+    assert!(said.starts_with("A new start, shown by “") && said.ends_with("default route”"), "{said}");
 }

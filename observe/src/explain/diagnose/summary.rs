@@ -58,7 +58,15 @@ pub(super) fn of(
     let recovered = labels(cluster, |server| cluster.servers.all[server].records.iter().any(is_alike));
     let was = if recovered.len() == 1 { "was" } else { "were" };
     let how = if recovery.fact == Fact::Restored { "restored from a snapshot" } else { "recovered by force" };
-    summary.state += &format!(", and {} {was} {how}", list(recovered));
+    summary.state += &format!("; earlier, {} {was} {how}", list(&recovered));
+
+    // The list shows who else is a member, but only a server's own log shows that it was recovered, too.
+    let listed = cluster.servers.recovered_list(recovery).unwrap_or_default();
+    let mut others = labels(cluster, |server| listed.contains(&server));
+    others.retain(|other| !recovered.contains(other));
+    if !others.is_empty() {
+        summary.state += &format!(" with {} in the new list of members", list(&others));
+    }
 
     // A leader is no good news if it can be that of the old cluster.
     let ran_later = |server: ServerId| {
@@ -67,7 +75,8 @@ pub(super) fn of(
     };
     let running = labels(cluster, ran_later);
     if !running.is_empty() {
-        summary.state += &format!(" without {}, which ran after that", list(running));
+        let and = if others.is_empty() { "" } else { " and" };
+        summary.state += &format!("{and} without {}, which ran after that", list(running));
         if summary.outcome == Outcome::Worked {
             summary.outcome = Outcome::Unknown;
         }

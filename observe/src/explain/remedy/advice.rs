@@ -11,9 +11,9 @@ use crate::explain::model::system::System;
 pub(super) const RESUME: &str =
     "Look for a server that should run but doesn't answer: resume its machine or process, or check its network.";
 
-/// The warning after each recovery. The logs can lack some old servers.
-const OLD_DATA: &str = "A server must not return with its data from before the recovery. Such servers can form a second \
-                        cluster, which loses confirmed writes. They may only join with an empty data folder.";
+/// The end of the warning after each recovery. The logs can lack some old servers.
+const OLD_DATA: &str = "must not return with its data from before the recovery, and may only join with an empty data \
+                        folder. Old data can form a second cluster, which loses confirmed writes.";
 
 pub(super) fn advise(plan: &mut Plan<'_>) {
     let cluster = plan.cluster;
@@ -21,7 +21,8 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     let has_names = cluster.members.iter().any(|member| host_name(member).is_some());
 
     if !cluster.left_behind().is_empty() {
-        plan.say(format!("Keep {} off, unless the recovery was a mistake. {OLD_DATA}", names(&cluster.left_behind())));
+        let old = names(&cluster.left_behind());
+        plan.say(format!("Keep {old} off, unless the recovery was a mistake. Such a server {OLD_DATA}"));
     }
 
     match *cluster.fault {
@@ -46,7 +47,7 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
         )),
 
         Fault::Moved if cluster.serves && cluster.affected().is_empty() => {
-            plan.say("The cluster has a leader again. Check that each server listens at its registered address.");
+            plan.say("The cluster has a leader. Check that each server listens at its registered address.");
         }
         Fault::LocalAddress | Fault::Moved if is_etcd => etcd::address(plan),
         Fault::LocalAddress | Fault::Moved => hashicorp::address(plan),
@@ -71,7 +72,8 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     }
 
     if cluster.was_recovered() && cluster.left_behind().is_empty() {
-        plan.say(OLD_DATA);
+        let keep = "A server that has worked in the cluster since the recovery keeps its current data folder.";
+        plan.say(format!("{keep} Any other server {OLD_DATA}"));
     }
 }
 
@@ -113,7 +115,7 @@ fn down(plan: &mut Plan<'_>) {
     if !away.is_empty() {
         plan.resume_unchanged(&away);
     } else if cluster.serves {
-        plan.say(format!("The cluster has a leader again. Check the health of {}.", cluster.everyone()));
+        plan.say(format!("The cluster has a leader. Check the health of {}.", cluster.everyone()));
     }
 
     let mut failed = [cluster.affected(), cluster.left_behind()].concat();

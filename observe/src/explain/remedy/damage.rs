@@ -16,11 +16,8 @@ pub(super) fn advise(plan: &mut Plan<'_>) {
     // A cluster that serves has a majority, even if the logs name too few servers.
     let has_majority = cluster.has_majority(&bad) || (cluster.serves && cluster.settings.voters.is_none());
     if cluster.serves && (bad.is_empty() || !has_majority) {
-        return plan.say(format!(
-            "The cluster has a leader again. Check that it takes a write, and that your data is on {}. Keep all old \
-             data folders.",
-            cluster.everyone()
-        ));
+        let check = format!("Check that it takes a write, and that your data is on {}.", cluster.everyone());
+        return plan.say(format!("The cluster has a leader. {check} Keep all old data folders."));
     }
 
     // With other faults, the bad servers run and vote. They must stop first, or a leader without the data can win.

@@ -131,7 +131,8 @@ impl<'a> Plan<'a> {
             return self.unseal(members, condition);
         }
 
-        let mut notes = vec![self.recovered_folder(&off), note.to_owned(), condition.to_owned()];
+        let folder = self.recovered_folder(&off);
+        let mut notes = vec![&folder, note, self.then_unseal(), condition];
         notes.retain(|note| !note.is_empty());
         self.start(&off, "", &notes.join(" "));
         self.unseal(members, "");
@@ -145,17 +146,23 @@ impl<'a> Plan<'a> {
 
     /// Returns the sentence that tells the new data folder from the old one, after a recovery.
     fn recovered_folder(&self, members: &[&Member]) -> String {
-        let path = if let [member] = members { folder(member, "data-dir") } else { None };
-        match path {
+        let rule = "the data folder with which it last ran after the recovery";
+        match members {
             _ if !self.cluster.was_recovered() => String::new(),
-            Some(path) => format!("Use the data folder with which it last ran after the recovery: {path}."),
-            None => "Use the data folder with which it last ran after the recovery.".to_owned(),
+            [one] => folder(one, "data-dir").map_or(format!("Use {rule}."), |path| format!("Use {rule}: {path}.")),
+            _ => format!("Give each server {rule}."),
         }
+    }
+
+    /// Returns the sentence that announces the unsealing, because a short answer can end after the start.
+    fn then_unseal(&self) -> &'static str {
+        if self.cluster.system == System::Vault { "Then run vault operator unseal on each sealed server." } else { "" }
     }
 
     /// Restarts servers that have data.
     pub(super) fn restart(&mut self, members: &[&Member], with: &str, note: &str) {
-        self.run(members, format!("Restart {}{with}. {note}", names(members)), []);
+        let notes = format!("{note} {}", self.then_unseal());
+        self.run(members, format!("Restart {}{with}. {}", names(members), notes.trim_start()), []);
         self.unseal(members, "");
     }
 

@@ -72,11 +72,18 @@ impl Report {
         for lane in &self.servers {
             lane.names.iter().filter(|name| is_id(name)).for_each(|id| names.add(id, &lane.name));
         }
-        let said = names.apply(&message(&line.text));
+        let mut said = names.apply(&message(&line.text));
+        let facts = Facts::read(&Line::read(&line.text)).facts;
 
+        // A line in JSON has the cluster ID outside of its message.
+        let id = facts.iter().find_map(|fact| fact.setting("cluster-id")).filter(|id| !said.contains(id));
+        said.extend(id.map(|id| format!(" cluster-id={id}")));
+        // HashiCorp's leader goes on printing a peer as it was when the replication began.
+        if said.contains("peer=\"{Nonvoter ") {
+            said += " (“Nonvoter” can be out of date)";
+        }
         // The first line of a start can be any warning, and would look like the cause.
-        let is_start = Facts::read(&Line::read(&line.text)).facts.contains(&Fact::Starts);
-        if is_start { said + " (a new start)" } else { said }
+        if facts.contains(&Fact::Starts) { format!("A new start, shown by “{said}”") } else { said }
     }
 
     /// Returns the time of an outage: `21 Dec, from 19:30:48.595 to 19:31:07.800 (19.2 s)`.

@@ -129,8 +129,11 @@ impl Servers {
 
     /// Returns the members with which the recovery in this line begins, if the same run of the program shows them.
     pub(crate) fn recovered_list(&self, recovery: &Record) -> Option<BTreeSet<ServerId>> {
-        let later = self.all[recovery.server].between(recovery.at, Moment::MAX).iter();
-        let mut run = later.take_while(|line| !matches!(line.fact, Fact::Stops | Fact::Crashes | Fact::Killed));
+        // The list of a restored etcd has the time of an earlier line, which it repeats.
+        let since = if recovery.fact == Fact::Restored { recovery.at - ROUNDING } else { recovery.at };
+        let ends =
+            |line: &Record| line.at >= recovery.at && matches!(line.fact, Fact::Stops | Fact::Crashes | Fact::Killed);
+        let mut run = self.all[recovery.server].between(since, Moment::MAX).iter().take_while(|line| !ends(line));
         let names = match recovery.has(Phrase::ForcesAlone) {
             true => &[][..],
             false => run.find_map(|line| match &line.fact {

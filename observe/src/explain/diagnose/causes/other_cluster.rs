@@ -29,13 +29,19 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let proof = if is_etcd || lines.iter().any(follows_start) { Proof::Shown } else { Proof::Hinted };
 
     let (servers, hits_all) = (links::blamed(case, &lines), links::cut_off_all(case, &lines));
-    let how = if is_etcd {
-        "have different cluster IDs. This follows from another token or list of members at the first start, or from \
-         another cluster's data folder."
-    } else {
-        "refuse each other as parts of different clusters. Usually their gossip keys differ."
+    let who = format!("{} and the others", case.names(&servers));
+    let text = match case.around().find(|line| line.fact == Fact::Restored) {
+        Some(restore) => format!(
+            "{who} had different cluster IDs. At {}, {} started from a restored snapshot.",
+            restore.at.clock(),
+            case.label(restore.server)
+        ),
+        None if is_etcd => format!(
+            "{who} had different cluster IDs. This follows from a restore, from another token or list of members at \
+             the first start, or from another cluster's data folder."
+        ),
+        None => format!("{who} refused each other as parts of different clusters. Usually their gossip keys differ."),
     };
-    let text = format!("{} and the others {how}", case.names(&servers));
 
     let candidate = Candidate::new(Fault::OtherCluster, proof, text, lines).on(servers);
     Some(Candidate { hits_all, ..candidate.check("the cluster ID and the list of members on each server") })
