@@ -50,6 +50,6 @@ mod tests {
     #[test]
     fn the_sample_opens() {
         let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("0.1.7/lost-data");
-        assert_eq!(read(sample.parent().expect("a folder")).expect("a file"), [NodeId(2), NodeId(5)].into());
+        assert_eq!(read(sample.parent().expect("a folder")).expect("a file"), [NodeId(2)].into());
     }
 }

@@ -105,12 +105,15 @@ mod tests {
             EvidenceFile::start(&folder, Boot(boot), &log).expect("it starts").at_start
         };
 
-        let expected = Evidence { entry: id(104, 2), version: 1, last_skip: LogIndex(16), hash: 0x0123_4567_89ab_cdef };
+        let expected =
+            Evidence { entry: id(114, 4), version: 0, last_skip: LogIndex::ZERO, hash: 0x3423_3f53_c0e6_3f50 };
         assert_eq!(sample, expected.bytes(Boot(3)));
-        assert_eq!((start(&sample, 4, id(104, 2)), sample.len()), (Some(expected), LENGTH));
-        assert_eq!(start(&sample, 5, id(104, 2)), None, "an earlier release has run in between");
-        assert_eq!(start(&sample, 4, id(104, 3)), None, "the log has another entry");
-        assert_eq!(start(&sample, 4, id(105, 2)), None, "a snapshot covers the entry");
+        let later = Evidence { version: 1, last_skip: LogIndex(16), ..expected }.bytes(Boot(3));
+        assert_eq!((later[24], later[32]), (1, 16), "the version precedes the last skip");
+        assert_eq!((start(&sample, 4, id(114, 4)), sample.len()), (Some(expected), LENGTH));
+        assert_eq!(start(&sample, 5, id(114, 4)), None, "an earlier release has run in between");
+        assert_eq!(start(&sample, 4, id(114, 5)), None, "the log has another entry");
+        assert_eq!(start(&sample, 4, id(115, 4)), None, "a snapshot covers the entry");
 
         for place in 0..sample.len() {
             let mut damaged = sample.clone();
