@@ -245,7 +245,7 @@ test_in_two_parts!(changed_frames);
 
 fn receive(load: Load) {
     match load {
-        Load::Message(message) => {
+        Load::Message(message) | Load::Chunk(message, _) => {
             let start = Node::start(ID, Config::default(), after_snapshot(), Boot(1), Instant::ZERO);
             let mut node = start.expect("a right log");
             let _ = node.receive(Instant::ZERO, message);

@@ -17,7 +17,7 @@ use crate::options::{Options, UntypedOptions};
 use crate::peer::{Peer, Servers};
 use crate::raft::Raft;
 use crate::raft::handle::Handle;
-use crate::storage::backup;
+use crate::storage::{CONFLICT, backup, skips};
 use crate::sys::files;
 use crate::sys::{self, system};
 
@@ -180,6 +180,10 @@ pub(crate) fn carry_out(
         ["backup", folder, file] => {
             if !backup::may_replace(Path::new(file)) {
                 return Err(format!("{file}: exists, and is no backup. Choose another name").into());
+            }
+            // If this server doesn't run, another one would answer.
+            if skips::entry_in(&Path::new(folder).join(CONFLICT))?.is_some() {
+                return Err(backup::in_conflict().into());
             }
             let mut bytes = vec![];
             access(folder)?.give(&AdminRequest::Backup, tell, |answer| match answer {

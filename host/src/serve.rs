@@ -40,8 +40,11 @@ impl Receiver for Reception {
     fn take(&self, from: NodeId, load: Load) -> io::Result<()> {
         let pass = |input| self.inputs.send(input).map_err(|_| io::Error::from(ErrorKind::BrokenPipe));
         match load {
-            Load::Message(message) if self.identity.is_removed(from) => pass(Input::Removed(message)),
+            Load::Message(message) | Load::Chunk(message, _) if self.identity.is_removed(from) => {
+                pass(Input::Removed(message))
+            }
             Load::Message(message) => pass(Input::Peer(message)),
+            Load::Chunk(message, terms) => pass(Input::Chunk(message, terms)),
             Load::Sealed(memberships) => {
                 pass(Input::Sealed(memberships, from.0 != 0 && !self.identity.is_removed(from)))
             }

@@ -105,6 +105,7 @@ use crate::storage::disk::{self, Report, Task};
 use crate::storage::log_file::Corrupt;
 use crate::storage::progress::Progress;
 use crate::storage::skips::{entry_in, line, skipped};
+use crate::storage::terms::Terms;
 use crate::storage::{CONFLICT, FAILED, SKIP_REQUEST, Storage, Update};
 use crate::sys::channel::{self, Receiver, Sender};
 use crate::sys::{self, Locked, Thread, system};
@@ -118,6 +119,8 @@ type Queue = Receiver<Input>;
 
 pub(crate) enum Input {
     Peer(Message),
+    /// A chunk of a snapshot, with the terms of the entries in that snapshot.
+    Chunk(Message, Terms),
     /// The message of a server that the cluster has removed.
     Removed(Message),
     /// Sealed memberships, and whether a member has brought them.
@@ -219,6 +222,8 @@ pub(crate) struct Server {
     symptoms: Symptoms,
     /// The members in the file `lost-data`.
     lost_data: BTreeSet<NodeId>,
+    /// The terms of the entries in the newest snapshot, which may still be on its way to the disk.
+    terms: Terms,
     switch: Switch,
     vetting: Vetting,
     maintenance_at: Instant,
@@ -271,6 +276,8 @@ impl Server {
         shared.note(&*state, node.applied_index());
         let (folder, progress) = (storage.folder(), storage.progress());
         let lost_data = lost_data::read(folder)?;
+        let terms = Terms::read(folder, node.log().snapshot())?;
+        links.carry_terms(terms.clone());
         let skips = Skips::new(skipped(folder)?, entry_in(&folder.join(SKIP_REQUEST))?, progress.succeeded());
         shared.succeeded.store(progress.succeeded().0, Ordering::SeqCst);
         let snapshots = Snapshots::new(parts.snapshot_pace, storage.snapshot_bytes());
@@ -346,6 +353,7 @@ impl Server {
             stall: Stall::default(),
             symptoms: Symptoms::default(),
             lost_data,
+            terms,
             switch: Switch::default(),
             vetting: Vetting::new(),
             maintenance_at: Instant::ZERO,
@@ -636,12 +644,18 @@ impl Server {
         let now = self.clock.now();
         match input {
             // The other servers have another history.
-            Input::Peer(_) | Input::Removed(_) | Input::Sealed(..) | Input::Skips(_) | Input::Digests(..)
+            Input::Peer(_)
+            | Input::Chunk(..)
+            | Input::Removed(_)
+            | Input::Sealed(..)
+            | Input::Skips(_)
+            | Input::Digests(..)
                 if self.has_conflict => {}
             // The follower repeats its request, also to the next leader.
             Input::Peer(Message { body: Body::SnapshotRequest { .. }, .. })
                 if !matches!(self.shared.condition(), Condition::Serving | Condition::Upgrading) => {}
-            Input::Peer(message) => self.receive(now, message),
+            Input::Peer(message) => self.receive(now, message, Terms::default()),
+            Input::Chunk(message, terms) => self.receive(now, message, terms),
             Input::Removed(message) => self.tell_removed(&message),
             Input::Sealed(memberships, is_from_member) => {
                 self.open_sealed(memberships.clone());

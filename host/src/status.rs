@@ -180,9 +180,9 @@ impl fmt::Display for Status {
             )?;
             let silent = member.silent_ms.filter(|silent| *silent >= 1_000);
             match (member.behind, silent) {
+                _ if self.halted_members.contains(&member.id) => write!(f, "applies no more entries")?,
                 (_, Some(silent)) => write!(f, "silent for {} s", silent / 1_000)?,
                 _ if self.reports(ProblemKind::LostData, member.id) => write!(f, "has lost data")?,
-                _ if self.halted_members.contains(&member.id) => write!(f, "applies no more entries")?,
                 (Some(0), _) => write!(f, "up to date")?,
                 (Some(behind), _) => write!(f, "{behind} entries behind")?,
                 (None, _) => {}

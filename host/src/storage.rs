@@ -46,6 +46,7 @@ mod power_cuts;
 pub(crate) mod progress;
 pub(crate) mod skips;
 pub(crate) mod snapshot_file;
+pub(crate) mod terms;
 #[cfg(test)]
 mod tests;
 
@@ -63,6 +64,8 @@ const PROGRESS: &str = "applied";
 const LAST_APPLIED: &str = "last-applied";
 /// The name of the file with the entry at which a leader has contradicted this server. It is empty after a recovery.
 pub(crate) const CONFLICT: &str = "conflict";
+/// The name of the file with the terms of the entries in the snapshot.
+pub(crate) const TERMS: &str = "terms";
 /// The name of the file with the members that have lost data.
 pub(crate) const LOST_DATA: &str = "lost-data";
 /// The name of the file with the newest hash of the state.
@@ -115,8 +118,8 @@ impl Storage {
             return Err(format!("{}: {id} exists already", dir.display()).into());
         }
         files::create_folder(dir)?;
-        // The hash of an earlier server in this folder says nothing about the new log.
-        remove_where(dir, None, |name| name == HASH)?;
+        // These files of an earlier server in this folder say nothing about the new log.
+        remove_where(dir, None, |name| [HASH, TERMS].contains(&name))?;
         start_log(dir, id, Boot(0), state)?;
         Ok(())
     }

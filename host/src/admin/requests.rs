@@ -299,6 +299,26 @@ mod tests {
     }
 
     #[test]
+    fn no_other_server_takes_the_backup_for_a_stopped_server_with_a_conflict() {
+        let folder = Folder::new("conflict");
+        let lines = [1, 2, 3]
+            .map(|id| crate::key(folder.join(id.to_string()), id, free_address().into(), "").expect("a new folder"));
+        let [own, second, third, file] = ["1", "2", "3", "backup"].map(|name| folder.join(name).display().to_string());
+        [&own, &second, &third].iter().for_each(|it| crate::create(it, &lines.join("\n")).expect("a new server"));
+        let options = || Raft::<Pairs>::options().call_timeout(raftarium_kit::LIMIT);
+        let others = [second, third].map(|folder| options().open(folder).expect("it starts"));
+        let backup = |conflict| {
+            std::fs::write(Path::new(&own).join(crate::storage::CONFLICT), conflict).expect("our folder");
+            crate::commands::carry_out(&options().untyped, "test", &["backup", &own, &file], &|_| ())
+        };
+
+        assert_eq!(backup("5").expect_err("a conflict").to_string(), backup::in_conflict().to_string());
+        assert!(!Path::new(&file).exists());
+        backup("").expect("a recovery empties the file");
+        others.iter().for_each(|server| server.stop().wait().expect("it stops"));
+    }
+
+    #[test]
     fn an_order_that_takes_long_gets_the_answer_of_the_server() {
         let folder = Folder::new("orders");
         let lines = [1, 2, 3]

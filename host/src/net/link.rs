@@ -17,6 +17,7 @@ use super::sealed::SealedMembership;
 use crate::address::Address;
 use crate::clock::Clock;
 use crate::state::Skip;
+use crate::storage::terms::Terms;
 
 /// A link without receipts for this time is dead.
 const SILENCE_MAX: Duration = Duration::from_secs(2);
@@ -55,6 +56,9 @@ pub(crate) enum Load {
     /// The hashes of releases 0.1.4 and 0.1.5, which are ignored because they include the answers that sessions keep.
     DigestsWithAnswers(Digests),
     Digests(Digests),
+    /// The first or the last chunk of a snapshot, with the terms of the entries in that snapshot. As one load, they can't be
+    /// lost apart.
+    Chunk(Message, Terms),
 }
 
 /// The latest hashes of a server's state.
@@ -118,7 +122,7 @@ pub(crate) struct About {
 pub(crate) struct Release(u32);
 
 impl Release {
-    /// The hash of its check has the [order](crate::encoding::order) of all sequences that have one.
+    /// The hash of its check has the [order](crate::encoding::order) of all sequences that have one, and it reads [`Load::Chunk`].
     pub(crate) const V0_1_7: Self = Self(7);
     pub(crate) const OWN: Self = Self::V0_1_7;
 }
@@ -153,6 +157,8 @@ pub(super) struct Link {
     pub(super) was_old: bool,
     /// Whether the other side can read [`Load::Digests`].
     knows_digests: bool,
+    /// Whether the other side can read [`Load::Chunk`].
+    knows_terms: bool,
     sent: u64,
     received: u64,
     opened: Clock,
@@ -179,6 +185,7 @@ impl Link {
             is_old: about.is_none(),
             was_old: false,
             knows_digests: about.is_some_and(|about| about.is_at_least_0_1_6),
+            knows_terms: about.is_some_and(|about| about.release >= Release::V0_1_7),
             sent: 0,
             received: 0,
             opened: now,
@@ -195,7 +202,11 @@ impl Link {
 
     pub(super) fn send(&mut self, load: &Load) -> io::Result<()> {
         if self.is_unknown(load) {
-            return Ok(());
+            return if let Load::Chunk(message, _) = load {
+                self.send(&Load::Message(message.clone()))
+            } else {
+                Ok(())
+            };
         }
         if self.is_old {
             self.look()?;
@@ -217,7 +228,7 @@ impl Link {
     }
 
     const fn is_unknown(&self, load: &Load) -> bool {
-        matches!(load, Load::Digests(_)) && !self.knows_digests
+        matches!(load, Load::Digests(_)) && !self.knows_digests || matches!(load, Load::Chunk(..)) && !self.knows_terms
     }
 
     /// Sends a short load without waiting, like [`Connection::offer`].

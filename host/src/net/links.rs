@@ -18,6 +18,7 @@ use super::sealed::{self, SealedMembership};
 use crate::address::{Address, Addresses};
 use crate::clock::Clock;
 use crate::peer::Peer;
+use crate::storage::terms::Terms;
 use crate::sys::channel::{self, Receiver, RecvTimeoutError, Sender};
 use crate::sys::{self, Locked, system};
 
@@ -77,6 +78,7 @@ impl Backlog {
 pub(crate) struct Links {
     common: Arc<Common>,
     routes: Mutex<Routes>,
+    terms: Mutex<Terms>,
 }
 
 struct Routes {
@@ -102,7 +104,7 @@ impl Links {
         addresses.iter().for_each(|(id, address)| identity.learn(*id, address.clone().into()));
         let (abouts, memberships, skips, edition, sought) = Default::default();
         let common = Arc::new(Common { identity, abouts, memberships, skips, edition, sought });
-        Self { common, routes: Routes { addresses, queues: BTreeMap::new() }.into() }
+        Self { common, routes: Routes { addresses, queues: BTreeMap::new() }.into(), terms: Mutex::default() }
     }
 
     pub(crate) fn identity(&self) -> &Identity {
@@ -150,6 +152,11 @@ impl Links {
         self.common.edition.fetch_add(1, Ordering::Relaxed);
     }
 
+    /// Replaces the terms that travel with a snapshot.
+    pub(crate) fn carry_terms(&self, terms: Terms) {
+        *self.terms.locked() = terms;
+    }
+
     /// Whether a server has just answered at a new address. If not, this begins another attempt.
     pub(crate) fn finds(&self, server: NodeId, peer: &Peer) -> bool {
         let mut sought = self.common.sought.locked();
@@ -186,7 +193,14 @@ impl Links {
             _ => {}
         }
         let bytes = weight(&message.body);
-        self.queue(&mut routes, to, lane, Load::Message(message), bytes);
+        let load = match &message.body {
+            // With the first chunk, the follower can refuse the snapshot. With the last one, it takes the terms over.
+            Body::SnapshotChunk(chunk) if chunk.offset == 0 || chunk.done => {
+                Load::Chunk(message, self.terms.locked().clone())
+            }
+            _ => Load::Message(message),
+        };
+        self.queue(&mut routes, to, lane, load, bytes);
     }
 
     /// Sends parcels. Neighbours for the same server wake its thread only once.

@@ -236,7 +236,7 @@ fn serve(accepted: &Accepted, shared: &Shared) -> io::Result<()> {
     let other = connection.other;
     silent_since.store(BUSY, Ordering::Relaxed);
     let take = |load| match load {
-        Load::Message(message) if message.from != other => {
+        Load::Message(message) | Load::Chunk(message, _) if message.from != other => {
             tracing::warn!("{}: {other} sent a message in the name of {}", identity.id(), message.from);
             Err(io::ErrorKind::InvalidData.into())
         }

@@ -8,7 +8,7 @@ use crate::call::Call;
 use crate::error::Error;
 use crate::machine::StateMachine;
 use crate::server::Input;
-use crate::server::condition::Condition;
+use crate::server::condition::{Condition, Halt};
 use crate::state::frozen::unreadable;
 use crate::state::spool::Spool;
 use crate::storage::backup::{self, Backup};
@@ -46,7 +46,8 @@ impl<M: StateMachine> Raft<M> {
 impl Handle {
     pub(crate) fn saved(&self) -> Call<Saved> {
         self.in_background(|handle| {
-            handle.catch_up().wait()?;
+            let has_conflict = || matches!(handle.server.shared.condition(), Condition::Halted(Halt::Conflict(_)));
+            handle.catch_up().wait().map_err(|error| if has_conflict() { backup::in_conflict() } else { error })?;
 
             let why = if handle.server.shared.condition() == Condition::Upgrading {
                 "an earlier version is still in force".into()

@@ -4,15 +4,15 @@
 //! have the last copy of answered commands. So it halts, and neither takes nor sends a message of Raft until an operator has
 //! chosen one of the two histories.
 //!
-//! A snapshot names only its last entry. If that entry comes after the committed entries, and its term isn't lower, the snapshot
-//! looks like any other.
+//! A leader's entries show the conflict themselves. For a snapshot, its [terms](crate::storage::terms) do.
 
 use raftarium_core::{Body, EntryId, Header, Instant, LogIndex, Message, Node, Payload};
 
 use super::applier::Job;
 use super::condition::{Event, Halt};
 use super::{Server, Task};
-use crate::storage::CONFLICT;
+use crate::storage::terms::Terms;
+use crate::storage::{CONFLICT, TERMS};
 
 /// An entry of a leader that can't be in one log with the committed entries of this server.
 #[derive(Debug, PartialEq, Eq)]
@@ -57,10 +57,12 @@ fn contradicts(node: &Node, id: EntryId, payload: Option<&Payload>) -> bool {
 }
 
 impl Server {
-    /// Passes a message to the node, unless it contradicts a committed entry.
-    pub(super) fn receive(&mut self, now: Instant, message: Message) {
+    /// Passes a message to the node, unless it contradicts a committed entry. `terms` is empty unless the message has brought some.
+    pub(super) fn receive(&mut self, now: Instant, message: Message, terms: Terms) {
         let is_of_cluster = message.header == Header::new(self.node.config().settings().cluster);
-        match Conflict::find(&self.node, &message.body).filter(|_| is_of_cluster) {
+        let conflict = self.conflict_with(&terms).or_else(|| Conflict::find(&self.node, &message.body));
+        let snapshot = self.node.log().snapshot();
+        match conflict.filter(|_| is_of_cluster) {
             Some(Conflict { index, is_committed: true }) => self.halt_for_conflict(index),
             // The node could acknowledge this entry. The leader of an earlier term only gets the reply that deposes it.
             Some(_) if message.term >= self.node.hard_state().term => {}
@@ -70,6 +72,33 @@ impl Server {
                 }
             }
         }
+
+        // The leader's snapshot has replaced the history of this server.
+        if self.node.log().snapshot() != snapshot {
+            self.keep_terms(terms.up_to(self.node.log().snapshot()));
+        }
+    }
+
+    /// Compares the terms of a leader's snapshot with those of the committed entries.
+    fn conflict_with(&self, theirs: &Terms) -> Option<Conflict> {
+        if *theirs == Terms::default() {
+            return None;
+        }
+        let index = self.terms_through(self.node.hard_state().commit).conflict_with(theirs)?;
+        Some(Conflict { index, is_committed: true })
+    }
+
+    /// Returns the terms of the entries up to `last`, which is committed.
+    pub(super) fn terms_through(&self, last: LogIndex) -> Terms {
+        let log = self.node.log();
+        self.terms.with(log.between(log.snapshot().index, last))
+    }
+
+    /// Stores the terms of a new snapshot. The disk must get them before the snapshot.
+    pub(super) fn keep_terms(&mut self, terms: Terms) {
+        self.send_to_disk(Task::File(TERMS, terms.file()));
+        self.links.carry_terms(terms.clone());
+        self.terms = terms;
     }
 
     /// Halts until a recovery, also after a restart.

@@ -109,12 +109,17 @@ impl Server {
         now.since(progress.last_contact().or(first_wait).unwrap_or(now))
     }
 
-    /// Returns all problems that this server knows.
+    /// Returns all problems that this server knows. Halts come first.
     pub(super) fn problems(&self, now: Instant) -> Vec<Problem> {
         // The other problems of a removed server no longer matter.
         if self.is_removed {
             let text = "the cluster has removed this server. Stop it, and delete its files";
             return vec![self.own_problem(ProblemKind::Removed, text.into())];
+        }
+
+        // A conflict keeps the server out of the cluster, so the usual remedies for its other problems would mislead.
+        if self.has_conflict {
+            return Vec::from_iter(self.state_machine_problem(now));
         }
 
         let own = [
@@ -133,6 +138,9 @@ impl Server {
             problems.extend(self.data_problem(member));
         }
         problems.extend(self.clock_problems());
+
+        // A halt can be the cause of other problems, and its remedy can protect the last copy of some data.
+        problems.sort_by_key(|problem| !problem.is(ProblemKind::Halted));
         problems
     }
 
@@ -249,18 +257,19 @@ impl Server {
     /// Returns the reason for which a follower doesn't store this leader's entries.
     fn replication_problem(&self, progress: &Progress, now: Instant) -> Option<Problem> {
         let id = progress.id();
-        // The loss is a problem of its own.
-        if progress.has_lost_data() {
+        // A loss or a halt is a problem of its own, with another remedy.
+        if progress.has_lost_data() || self.has_halted(id) {
             return None;
         }
 
         let silence = self.silence(progress, now);
         if silence >= self.silence_max() {
-            let text = format!(
-                "{id} has not answered the leader for {} s. Start it, or repair the network. If it is lost for good, run \
-                 `replace`",
-                silence.as_secs()
-            );
+            let remedy = if self.links.about(id, Duration::MAX).is_some_and(|about| about.is_halted) {
+                "It had halted before, and its log gives the reason and the remedy"
+            } else {
+                "Start it, or repair the network. If it is lost for good, run `replace`"
+            };
+            let text = format!("{id} has not answered the leader for {} s. {remedy}", silence.as_secs());
             return Some(Problem::new(ProblemKind::Silent, id, text));
         }
 

@@ -253,6 +253,7 @@ impl Server {
         };
         if let Some(start) = self.compacted_log(last) {
             self.snapshots.is_writing = true;
+            self.keep_terms(self.terms_through(last));
             self.send_to_disk(Task::Compact(start, state));
         }
     }

@@ -116,6 +116,6 @@ impl Server {
 
         let saved = applier.save_at_stop(self.oldest_possible_release());
         let state = saved.inspect_err(|why| warn_of_no_snapshot(self.node.id(), &unreadable(why))).ok()?;
-        Some(Task::CompactAndStop(start, state))
+        Some(Task::CompactAndStop(start, state, self.terms_through(applier.last)))
     }
 }

@@ -54,6 +54,13 @@ impl Backup<Spool> {
     }
 }
 
+/// Returns the refusal for a server that has halted for a conflict. The backup of another server would pass for its own.
+pub(crate) fn in_conflict() -> Error {
+    let why = "this server has halted, because it may have the last copy of answered commands, and it can't take a backup. To save \
+               its data, stop it, and copy its folder. A backup on another server lacks these commands. `status` gives the remedy";
+    Error::Refused(why.into())
+}
+
 pub(crate) fn unwritten(error: io::Error) -> Error {
     Error::Refused(format!("the backup can't be written: {error}").into())
 }

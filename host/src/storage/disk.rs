@@ -9,7 +9,8 @@ use raftarium_core::{ChunkRequest, DurableState, EntryId, LogIndex, NodeId, Pers
 
 use super::background::Background;
 use super::snapshot_file::{self, Snapshot};
-use super::{SKIPPED, Storage, Update, skips, snapshot_path};
+use super::terms::Terms;
+use super::{SKIPPED, Storage, TERMS, Update, skips, snapshot_path};
 use crate::clock::Clock;
 use crate::error::{Result, catch_panic};
 use crate::state::Skip;
@@ -38,7 +39,7 @@ pub(crate) enum Task {
     /// Replaces the file `skipped`, and reports that.
     Skipped(BTreeMap<LogIndex, Skip>),
     /// Takes this last snapshot, and then stops.
-    CompactAndStop(DurableState, Spool),
+    CompactAndStop(DurableState, Spool, Terms),
     Stop,
 }
 
@@ -147,12 +148,13 @@ impl Disk {
                     self.storage.keep_file(SKIPPED, skips::file(&skipped).as_bytes())?;
                     (self.report)(Report::Skipped(skipped));
                 }
-                Task::CompactAndStop(start, state) => {
+                Task::CompactAndStop(start, state, terms) => {
                     // An earlier compaction may still write the same file.
                     self.background.stop();
                     // After a failure, the content of the disk is unknown, so the log isn't noted as complete.
                     self.storage.progress().sync();
-                    let compacted = self.storage.compact_at_stop(&start, &state);
+                    let kept = self.storage.keep_file(TERMS, &terms.file());
+                    let compacted = kept.and_then(|()| self.storage.compact_at_stop(&start, &state));
                     compacted.inspect_err(|why| warn_of_no_snapshot(self.storage.id(), why))?;
                     return self.storage.close();
                 }

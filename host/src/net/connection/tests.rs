@@ -3,11 +3,14 @@
 use std::net::{Shutdown, TcpListener, TcpStream};
 use std::thread;
 
-use raftarium_core::ClusterId;
+use raftarium_core::{Body, ClusterId, EntryId, Header, Membership, Message, SnapshotChunk, Term};
 use raftarium_kit::Folder;
 
 use super::*;
 use crate::net::keys::CLIENT;
+use crate::net::link::{Link, Load};
+use crate::server::shared::Shared;
+use crate::storage::terms::Terms;
 
 #[test]
 fn a_block_that_is_too_long_is_refused_before_it_arrives() {
@@ -75,11 +78,37 @@ fn a_server_that_restarts_is_not_taken_for_an_earlier_release() {
     let address = listener.local_addr().expect("it is bound").into();
     let accept = || Connection::accept(Arc::new(listener.accept()?.0), &ends.server).map(|(_, purpose)| purpose);
     thread::scope(|scope| {
-        scope.spawn(|| crate::net::link::Link::open(&address, NodeId(1), &ends.client, Purpose::Peer).map(drop));
+        scope.spawn(|| Link::open(&address, NodeId(1), &ends.client, Purpose::Peer).map(drop));
         // The first connection ends before its first receipt.
         assert!(matches!(accept(), Ok(Purpose::Link)));
         assert!(accept().expect_err("it would carry no skips").to_string().contains("earlier release"));
     });
+}
+
+#[test]
+fn an_earlier_release_gets_a_chunk_without_its_terms() {
+    let (ends, listener) = (Ends::new("terms"), TcpListener::bind("127.0.0.1:0").expect("a free port"));
+    let address = listener.local_addr().expect("it is bound").into();
+    let membership = Membership::empty().into();
+    let chunk = SnapshotChunk { last: EntryId::ZERO, membership, offset: 0, data: vec![7].into(), done: true };
+    let (header, body) = (Header::new(ClusterId(0)), Body::SnapshotChunk(chunk));
+    let message = Message { header, from: CLIENT, to: NodeId(1), term: Term(1), body };
+
+    let arrives = |receipt: io::Result<Vec<u8>>| {
+        thread::scope(|scope| {
+            scope.spawn(|| {
+                let mut link = Link::open(&address, NodeId(1), &ends.client, Purpose::Peer).expect("it listens");
+                link.send(&Load::Chunk(message.clone(), Terms::default())).expect("it reads");
+            });
+            let (stream, _) = listener.accept().expect("a connection");
+            let (connection, _) = Connection::accept(Arc::new(stream), &ends.server).expect("a known key");
+            connection.send(&receipt.expect("it is short")).expect("it reads");
+            connection.receive::<Load>().expect("a load")
+        })
+    };
+    // The receipt of an earlier release lacks the last fields.
+    assert!(matches!(arrives(encode(&0_u64)), Load::Message(bare) if bare == message));
+    assert!(matches!(arrives(encode(&(0_u64, Shared::default().about(false)))), Load::Chunk(..)));
 }
 
 fn joined(blocks: &[Vec<u8>]) -> Vec<u8> {

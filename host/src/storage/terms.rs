@@ -1,0 +1,177 @@
+//! The terms of the committed entries, also of those that a snapshot has replaced.
+//!
+//! A snapshot names only its last entry, which doesn't show whether it continues the history of a follower. So each server keeps
+//! this table in the file `terms`, and a leader sends it with its snapshot. The table has only facts, so a missing part
+//! contradicts nothing.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use raftarium_core::{Entry, EntryId, LogIndex, Payload, Term};
+use serde::{Deserialize, Serialize};
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::{TERMS, snapshot_file};
+use crate::error::Result;
+use crate::sys::files;
+
+/// A table keeps this many of the newest terms.
+const TERMS_MAX: usize = 256;
+
+/// The known entries of each term.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Terms(BTreeMap<Term, Span>);
+
+/// Committed entries of one term. The term can have further ones before and after them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Span {
+    first: LogIndex,
+    last: LogIndex,
+    /// The index and the hash of the first command. Servers that have forgotten their votes can elect a second leader for a
+    /// term, but a command has the time of its leader.
+    command: Option<(LogIndex, u64)>,
+}
+
+impl Terms {
+    /// Reads the table up to the snapshot that ends with `snapshot`. The file can be missing, damaged or outdated.
+    pub(crate) fn read(folder: &Path, snapshot: EntryId) -> Result<Self> {
+        let bytes = files::read_if_any(&folder.join(TERMS))?.unwrap_or_default();
+        let stored = postcard::from_bytes::<Self>(&bytes).ok().filter(|terms| terms.file() == bytes);
+        Ok(stored.unwrap_or_default().up_to(snapshot))
+    }
+
+    /// Returns the content of the file.
+    pub(crate) fn file(&self) -> Vec<u8> {
+        snapshot_file::with_checksum(postcard::to_allocvec(self).expect("numbers have an encoding"))
+    }
+
+    /// Returns the history that ends with the entry `last`. A table without this entry may describe another history, for
+    /// example after an earlier release has installed a snapshot. Then only `last` itself is known.
+    pub(crate) fn up_to(mut self, last: EntryId) -> Self {
+        let span = self.0.get(&last.term).copied().filter(|span| (span.first..=span.last).contains(&last.index));
+        self.0.retain(|term, _| span.is_some() && *term < last.term);
+
+        let first = span.map_or(last.index, |span| span.first);
+        let command = span.and_then(|span| span.command).filter(|(index, _)| *index <= last.index);
+        self.0.insert(last.term, Span { first, last: last.index, command });
+        self
+    }
+
+    /// Returns this table with further committed entries, which begin no later than directly after its end.
+    pub(crate) fn with(&self, entries: &[Entry]) -> Self {
+        let mut terms = self.0.clone();
+        let end = terms.values().next_back().map_or(LogIndex::ZERO, |span| span.last);
+        for Entry { id, payload } in entries.iter().filter(|entry| entry.id.index > end) {
+            let span = terms.entry(id.term).or_insert(Span { first: id.index, last: id.index, command: None });
+            span.last = id.index;
+            if let (None, Payload::Command(command)) = (span.command, payload) {
+                span.command = Some((id.index, xxh3_64(command)));
+            }
+        }
+
+        while terms.len() > TERMS_MAX {
+            terms.pop_first();
+        }
+        Self(terms)
+    }
+
+    /// Returns an entry of this history that can't be in the other history.
+    pub(crate) fn conflict_with(&self, other: &Self) -> Option<LogIndex> {
+        self.0.iter().find_map(|(term, own)| {
+            let commands = own.command.zip(other.0.get(term).and_then(|theirs| theirs.command));
+            let command = commands.filter(|(own, theirs)| own.0 == theirs.0 && own.1 != theirs.1).map(|(own, _)| own.0);
+
+            // Terms never decrease along a log, so all entries of an earlier term come first.
+            let earlier = other.0.range(..term).next_back().filter(|(_, theirs)| theirs.last >= own.first);
+            let later = other.0.range(term..).find(|(next, _)| *next > term).filter(|(_, it)| it.first <= own.last);
+            earlier.map(|_| own.first).or(command).or_else(|| later.map(|(_, theirs)| theirs.first.max(own.first)))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_kit::Folder;
+
+    use super::*;
+
+    fn id(index: u64, term: u64) -> EntryId {
+        EntryId::new(LogIndex(index), Term(term))
+    }
+
+    /// Returns a log with these terms, whose entries all have this command.
+    fn log(terms: &[u64], command: &'static str) -> Vec<Entry> {
+        let entry =
+            |(index, term): (u64, &u64)| Entry { id: id(index, *term), payload: Payload::Command(command.into()) };
+        (1..).zip(terms).map(entry).collect()
+    }
+
+    fn table(terms: &[u64]) -> Terms {
+        Terms::default().up_to(EntryId::ZERO).with(&log(terms, "x"))
+    }
+
+    #[test]
+    fn two_whole_tables_conflict_at_the_first_entry_that_differs() {
+        // These are all logs with up to five entries and up to three terms.
+        let mut logs = vec![vec![]];
+        for next in 0.. {
+            let Some(log) = logs.get(next).cloned().filter(|log: &Vec<u64>| log.len() < 5) else { break };
+            logs.extend((log.last().copied().unwrap_or(1)..=3).map(|term| [&log[..], &[term]].concat()));
+        }
+
+        for own in &logs {
+            for other in &logs {
+                let differs = (1..).zip(own.iter().zip(other)).find(|(_, (own, other))| own != other);
+                let conflict = table(own).conflict_with(&table(other));
+                assert_eq!(conflict, differs.map(|(index, _)| LogIndex(index)), "{own:?} and {other:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn no_part_of_a_history_conflicts_with_another_part() {
+        let entries = log(&[1, 1, 2, 4, 4, 4, 5], "x");
+        let whole = Terms::default().with(&entries);
+        let parts = entries.iter().flat_map(|base| {
+            let (known, unknown) = (whole.clone().up_to(base.id), Terms::default().up_to(base.id));
+            assert_eq!(known.with(&entries), whole);
+            [known, unknown.with(&entries), unknown]
+        });
+
+        let parts = Vec::from_iter(parts);
+        assert!(parts.iter().all(|own| parts.iter().all(|other| own.conflict_with(other).is_none())));
+    }
+
+    #[test]
+    fn a_second_leader_of_a_term_has_another_first_command() {
+        let other = Terms::default().with(&log(&[1, 1, 1], "y"));
+        assert_eq!(table(&[1, 1]).conflict_with(&other), Some(LogIndex(1)));
+    }
+
+    #[test]
+    fn a_table_forgets_its_oldest_terms() {
+        let long = table(&Vec::from_iter(2..1_000));
+        assert_eq!((long.0.len(), long.conflict_with(&table(&[1]))), (TERMS_MAX, None));
+    }
+
+    #[test]
+    fn the_sample_counts_unless_it_is_damaged_or_outdated() {
+        let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
+        let sample = std::fs::read(released.join("0.1.7/terms")).expect("a sample");
+        let folder = Folder::new("terms");
+        let spans = |bytes: &[u8], snapshot| {
+            std::fs::write(folder.join(TERMS), bytes).expect("our folder");
+            let Terms(terms) = Terms::read(&folder, snapshot).expect("a file");
+            Vec::from_iter(terms.iter().map(|(term, span)| (term.0, span.first.0, span.last.0)))
+        };
+
+        assert_eq!(spans(&sample, id(50, 2)), [(0, 0, 0), (1, 1, 4), (2, 5, 50)]);
+        assert_eq!(spans(&sample, id(50, 1)), [(1, 50, 50)], "the snapshot has another history");
+        assert_eq!(spans(&sample, id(500, 2)), [(2, 500, 500)], "an earlier release has written the snapshot");
+        for place in 0..sample.len() {
+            let mut damaged = sample.clone();
+            damaged[place] ^= 1;
+            assert_eq!(spans(&damaged, id(50, 2)), [(2, 50, 50)]);
+        }
+    }
+}
