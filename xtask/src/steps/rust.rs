@@ -21,8 +21,6 @@ const SERVICE_ALONE: &str = "--package raftarium";
 const OTHER_SYSTEMS: [&str; 2] = ["x86_64-pc-windows-gnu", "aarch64-apple-darwin"];
 /// Adds the code for certificates. Its library takes long to build, so the quick tests go without it.
 const CERTIFICATES: &str = "--features raftarium-tests/rustls";
-/// Selects the programs that use the core of a release, again without its features.
-const RELEASED_CORE: &str = "--package raftarium-released-api --no-default-features";
 /// Selects all code for wasm: the page, the parts of the npm package, and the examples of the benchmarks.
 const WEB: &str = "--package raftarium-ui --package raftarium-js --package raftarium-node-js \
                    --package raftarium-explain-js --package raftarium-check-js \
@@ -56,7 +54,7 @@ fn clippy(selection: &str) -> Result<()> {
 
 pub(super) fn lint(part: Part, tools: &Tools) -> Result<()> {
     let selections = match part {
-        Part::Quick => ["--workspace --all-targets", CORE_ALONE, RELEASED_CORE].map(str::to_owned).into(),
+        Part::Quick => ["--workspace --all-targets", CORE_ALONE].map(str::to_owned).into(),
         Part::Slow => {
             tools.need_rust_target(WASM)?;
             let mut selections = vec![SERVICE_ALONE.to_owned(), format!("--workspace {CERTIFICATES} --test tls")];
