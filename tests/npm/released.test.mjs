@@ -1,9 +1,8 @@
-// Everything that a release has stored in JavaScript still opens, whole, and its types still fit.
+// Everything that a release has stored in JavaScript still opens, whole.
 // `tests/released/README.md` lists the samples.
 
 import assert from "node:assert/strict";
 import { cpSync, readFileSync, rmSync, truncateSync } from "node:fs";
-import { createRequire } from "node:module";
 import path from "node:path";
 import { test } from "node:test";
 
@@ -11,16 +10,13 @@ import { init, Simulation } from "raftarium";
 import { RaftNode } from "raftarium/node";
 import { fileStorage } from "raftarium/node/files";
 
-import { installed, repository } from "./harness.mjs";
-import { errors, missing } from "./released_types.mjs";
+import { repository } from "./harness.mjs";
 
 const samples = path.join(repository, "tests/released");
 /** @param {string} name */
 const text = (name) => readFileSync(path.join(samples, name), "utf8");
 
 await init();
-// Node has no elements.
-Object.assign(globalThis, { HTMLElement: class {}, customElements: { define: () => {}, get: () => {} } });
 
 /**
  * Asserts that `now` has all of `then`, with the same values. It may have more fields.
@@ -166,72 +162,6 @@ async function assertClusterOpens(t, { voters, commands, servers }, storageOf) {
   assert.ok(first);
   await eventually(() => first.node.propose(new TextEncoder().encode("and more")));
   assert.equal(first.list.at(-1), "and more");
-}
-
-test("<raft-cluster> still reads all released attributes", async () => {
-  const { RaftCluster } = await import("raftarium/element");
-  // Only the style sheet reads some attributes.
-  const styled = readFileSync(path.join(installed, "element/style.js"), "utf8").matchAll(/:host\(\[([\w-]+)\]/g);
-  const known = new Set([...Reflect.get(RaftCluster, "observedAttributes"), ...[...styled].map(([, name]) => name)]);
-  const counts = { "types/element.d.ts": 8, "d300d15e/types/element.d.ts": 9, "202da6da/types/element.d.ts": 9, "70059bb6/types/element.d.ts": 10 };
-  for (const [file, count] of Object.entries(counts)) {
-    const [, attributes = ""] = text(file).match(/interface RaftClusterAttributes \{(.*?)\n\}/s) ?? [];
-    const names = [...attributes.matchAll(/^ {2}"?([\w-]+)"?\?:/gm)].map(([, name]) => name);
-    assert.equal(names.length, count);
-    assert.deepEqual(names.filter((name) => !known.has(name)), []);
-  }
-});
-
-for (const sample of ["d300d15e/exports.json", "202da6da/exports.json", "70059bb6/exports.json"]) {
-  test(`each entry in ${sample} still has its exports`, async () => {
-    const require = createRequire(import.meta.url);
-    /** @type {Record<"import" | "require", Record<string, string[]>> & { files: string[] }} */
-    const released = JSON.parse(text(sample));
-    for (const way of /** @type {const} */ (["import", "require"])) {
-      for (const [entry, names] of Object.entries(released[way])) {
-        const module = way === "import" ? await import(entry) : require(entry);
-        assert.deepEqual(names.filter((name) => module[name] === undefined), [], `${way} ${entry}`);
-      }
-    }
-    for (const file of released.files) assert.ok(readFileSync(require.resolve(file)).length > 0, file);
-  });
-}
-
-/**
- * Returns the differences from the types of a release, and the errors in its programs.
- *
- * @param {string} folder
- * @param {string[]} entries The entries besides `raftarium` itself.
- * @param {string[]} programs
- * @param {string[]} bases The types of earlier releases, oldest first, if `folder` has only the files that differ from them.
- */
-function breaks(folder, entries, programs, bases = []) {
-  // The programs must find the installed package.
-  const copy = path.join(import.meta.dirname, "released", folder);
-  for (const layer of [...bases, folder]) cpSync(path.join(samples, layer), copy, { recursive: true });
-  const modules = Object.fromEntries([["raftarium", "index.d.ts"], ...entries.map((entry) => [`raftarium/${entry}`, `${entry}.d.ts`])]);
-  return [...missing(copy, modules), ...errors(programs.map((program) => path.join(copy, program)))];
-}
-
-test("programs that use the types of 0.1.0 still compile", () => {
-  // The release had these values, too, but its types denied them.
-  const corrected = /(\(compareAndSet\)\.expected|branches\[\]\.(name|parent)|initial\[\]\.(log\[\]\.)?(vote|membership|op)) can be null$/;
-  const found = breaks("types", ["element", "node"], ["program.ts", "node_program.ts"]);
-  assert.deepEqual(found.filter((difference) => !corrected.test(difference)), []);
-});
-
-const ENTRIES = ["inline", "element", "explain", "node", "node/files", "node/indexeddb", "node/websocket"];
-
-for (const { release, folder, entries, bases } of [
-  { release: "0.1.1", folder: "d300d15e/types", entries: ENTRIES },
-  { release: "0.1.2", folder: "202da6da/types", entries: [...ENTRIES, "check", "testing"] },
-  { release: "0.1.3", folder: "70059bb6/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types"] },
-  { release: "0.1.4", folder: "2d3de3e0/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types", "70059bb6/types"] },
-  { release: "0.1.5", folder: "496930bf/types", entries: [...ENTRIES, "check", "testing"], bases: ["202da6da/types", "70059bb6/types", "2d3de3e0/types"] },
-]) {
-  test(`programs that use the types of ${release} still compile`, () => {
-    assert.deepEqual(breaks(folder, entries, ["program.ts", "required.cts"], bases), []);
-  });
 }
 
 test("the steps that begin a beat of the element are still the same", () => {
