@@ -7,6 +7,7 @@ use alloc::vec::Vec;
 use core::fmt;
 
 use super::Node;
+use super::commit::Overtaken;
 use super::poll::Outbox;
 use super::role::State;
 use super::snapshot::{AppliedBytes, Incoming};
@@ -53,6 +54,7 @@ pub struct Checkpoint {
     forwards: Forwards,
     applying: LogIndex,
     applied: LogIndex,
+    /// The two fields of [`Overtaken`].
     overtaken: (LogIndex, LogIndex),
     incoming: Option<Incoming>,
     snapshot_wanted: Option<Wait>,
@@ -114,7 +116,7 @@ impl Node {
             forwards: self.forwards.clone(),
             applying: self.applying,
             applied: self.last_applied,
-            overtaken: self.overtaken,
+            overtaken: (self.overtaken.after, self.overtaken.through),
             incoming: self.incoming,
             snapshot_wanted: self.snapshot_wanted,
             applied_bytes: self.applied_bytes,
@@ -174,7 +176,7 @@ impl Checkpoint {
             forwards: self.forwards,
             applying: self.applying,
             last_applied: self.applied,
-            overtaken: self.overtaken,
+            overtaken: Overtaken { after: self.overtaken.0, through: self.overtaken.1 },
             incoming: self.incoming,
             snapshot_wanted: self.snapshot_wanted,
             applied_bytes: self.applied_bytes,

@@ -10,6 +10,22 @@ use crate::quorum::majority_index;
 use crate::time::Instant;
 use crate::types::{EntryId, LogIndex};
 
+/// The entries that the host was still applying when a snapshot arrived. The host may still report them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Overtaken {
+    /// The last entry that the host has reported.
+    pub(super) after: LogIndex,
+    /// The last entry that the host has got.
+    pub(super) through: LogIndex,
+}
+
+impl Overtaken {
+    /// No entries, after the host has reported the entry `index`.
+    pub(super) const fn none(index: LogIndex) -> Self {
+        Self { after: index, through: index }
+    }
+}
+
 /// Committed entries.
 impl Node {
     /// Applies the commit rule of Figure 2. The leader calls this whenever an entry has reached another disk.
@@ -83,6 +99,8 @@ impl Node {
 
     /// Commits the leader's log up to `index`.
     pub(super) fn commit_as_leader(&mut self, index: LogIndex) {
+        debug_assert!(self.is_leader(), "only a leader counts copies");
+
         // Extensions: flow control accepts more proposals, and followers with waiting clients hear the news at once.
         self.release_uncommitted_entries(index);
         self.notify_forwarding_followers(index);
@@ -128,8 +146,8 @@ impl Node {
     /// If the host is not applying an entry at `index`. The node is unchanged then.
     pub fn applied(&mut self, now: Instant, index: LogIndex) -> Result<(), ReportError> {
         // A snapshot has already moved lastApplied past these entries.
-        if self.overtaken.0 < index && index <= self.overtaken.1 {
-            self.overtaken.0 = index;
+        if self.overtaken.after < index && index <= self.overtaken.through {
+            self.overtaken.after = index;
             return Ok(());
         }
 
@@ -142,7 +160,7 @@ impl Node {
         self.release_unapplied_entries(index);
 
         self.last_applied = index;
-        self.overtaken = (index, index);
+        self.overtaken = Overtaken::none(index);
 
         #[cfg(feature = "lab")]
         self.hold_membership_back();

@@ -15,6 +15,7 @@ use crate::types::NodeId;
 impl Node {
     /// Handles the timer of CheckQuorum.
     pub(crate) fn check_quorum(&mut self) {
+        debug_assert!(self.is_leader(), "only a leader has this timer");
         let has_quorum = self.is_majority(|voter| voter == self.id || self.has_answered(voter));
         let others_have_quorum = self.is_majority(|voter| self.has_answered(voter));
 

@@ -57,6 +57,7 @@ impl Node {
 
     /// Begins a round for a read of this leader, or of the follower `by`.
     pub(super) fn wait_for_round(&mut self, id: ReadId, by: Option<NodeId>) {
+        debug_assert!(self.is_leader(), "only a leader confirms reads");
         self.schedule_heartbeats();
         let State::Leader(leader) = &mut self.state else { return };
         let round = leader.rounds.current;

@@ -80,6 +80,7 @@ impl Node {
 
     /// Gives up the transfer, and accepts proposals again.
     pub(crate) fn end_transfer(&mut self, end: TransferEnd) {
+        debug_assert!(self.is_leader(), "only a leader transfers the leadership");
         let State::Leader(leader) = &mut self.state else { return };
         let Some(transfer) = leader.transfer.take() else { return };
         self.report(|| Event::TransferEnded { to: transfer.to, end });

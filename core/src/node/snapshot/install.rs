@@ -145,8 +145,10 @@ impl Node {
     fn skip_applying_through(&mut self, index: LogIndex) {
         // The host may still report the entries that it is applying, and those that an earlier snapshot has replaced.
         if self.last_applied < self.applying {
-            let (first, last) = self.overtaken;
-            self.overtaken = (if first < last { first } else { self.last_applied }, self.applying);
+            if self.overtaken.after == self.overtaken.through {
+                self.overtaken.after = self.last_applied;
+            }
+            self.overtaken.through = self.applying;
         }
 
         self.applying = self.applying.max(index);

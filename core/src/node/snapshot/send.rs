@@ -20,6 +20,7 @@ use crate::types::{EntryId, NodeId, Term};
 impl Node {
     /// Asks the host to read the next chunk for the follower at `position`, if that follower needs one now.
     pub(crate) fn request_next_chunk(&mut self, position: usize) {
+        debug_assert!(self.is_leader(), "only a leader sends snapshots");
         let State::Leader(leader) = &mut self.state else { return };
         let follower = &mut leader.followers[position];
         let last = self.persistent.log().snapshot();
