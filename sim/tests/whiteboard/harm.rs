@@ -209,7 +209,8 @@ fn the_search_finds_the_harm_of_each_rule_with_three_servers() {
 #[ignore = "slow"]
 fn the_search_finds_the_harm_of_each_rule_with_five_servers_in_few_states() {
     for (line, states) in find_each_harm(5) {
-        // If each AppendEntries begins at nextIndex, this harm takes eight steps, which no other rule needs.
+        // A visitor waits for this search, and a browser visits about 100,000 states in a second. One rule gets four
+        // seconds: if each AppendEntries begins at nextIndex, its harm takes eight steps, which no other rule needs.
         let limit = if line == "without the consistency check" { 400_000 } else { 100_000 };
         assert!(states < limit, "{line}: {states} states");
     }
