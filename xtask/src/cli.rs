@@ -100,9 +100,6 @@ pub(crate) struct TestOptions {
     /// List the steps
     #[arg(long)]
     pub(crate) list: bool,
-    /// Deprecated: a failure never stops the other steps
-    #[arg(long, hide = true)]
-    keep_going: bool,
 }
 
 #[derive(Debug, Args)]
@@ -160,7 +157,7 @@ mod tests {
             "serve --no-open",
             "build --public-url /a/ -- --verbose",
             "test --list",
-            "test --keep-going --only fmt,clippy,native,swarm,doc,no-std,npm,environments,page,weight,browser",
+            "test --only fmt,clippy,native,swarm,doc,no-std,npm,environments,page,weight,browser",
             "bench --only worlds --ours --rounds 3 --quick",
             "pack",
             "measure --quick --as-it-is",

@@ -9,19 +9,17 @@ mod folder;
 mod node;
 mod oldest_rust;
 mod program;
-mod release_page;
 mod rust_target;
 
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::OnceLock;
 
 use crate::error::{Error, Result};
 use crate::workspace::Profile;
 use crate::{process, say};
 use folder::Folder;
-use program::{MICROMAMBA, Program};
+use program::Program;
 
 pub(crate) use browser::BROWSER_REMEDY;
 pub(crate) use rust_target::{BARE, WASM};
@@ -32,19 +30,13 @@ pub(crate) struct Tools {
     folder: Folder,
     /// The folders to put in front of PATH for every program that runs with these tools.
     path: Vec<PathBuf>,
-    release_pages_answer: OnceLock<bool>,
     omits_public_address: bool,
 }
 
 impl Tools {
     /// Opens the tools' folder, and installs nothing yet.
     pub(crate) fn open() -> Result<Self> {
-        Ok(Self {
-            folder: Folder::open()?,
-            path: Vec::new(),
-            release_pages_answer: OnceLock::new(),
-            omits_public_address: false,
-        })
+        Ok(Self { folder: Folder::open()?, path: Vec::new(), omits_public_address: false })
     }
 
     /// Makes builds leave the public address out, because tests follow links and must stay on this machine.
@@ -59,7 +51,17 @@ impl Tools {
     /// Provides the tools that Trunk needs to build the page.
     pub(crate) fn need_site_tools(&mut self, profile: Profile) -> Result<()> {
         self.need_wasm_tools(profile)?;
-        self.need(&Program::trunk())?;
+
+        // Building Trunk takes longer than building the page, so a machine with micromamba first tries the finished program.
+        let trunk = Program::trunk();
+        if self.folder.installed(&trunk.folder()).is_none()
+            && !trunk.is_on_path()
+            && process::find("micromamba").is_some()
+            && let Err(reason) = self.folder.install(&trunk.folder(), |place| trunk.install_with_micromamba(place))
+        {
+            say::note(format_args!("{reason} Building Trunk instead."));
+        }
+        self.need(&trunk)?;
         self.folder.write_env(&self.path)
     }
 
@@ -153,8 +155,8 @@ impl Tools {
         let name = program.folder();
         let place = match self.folder.installed(&name) {
             Some(place) => place,
-            None if program.runs_as(Path::new(program.name)) => return Ok(()),
-            None => self.install(program, &name)?,
+            None if program.is_on_path() => return Ok(()),
+            None => self.folder.install(&name, |place| program.install(place))?,
         };
         let folder = program.find_in(&place).ok_or_else(|| Error::Missing {
             what: format!("{} has no {}", place.display(), program.name),
@@ -164,42 +166,6 @@ impl Tools {
             self.path.push(folder);
         }
         Ok(())
-    }
-
-    /// Installs `program` from the first source that works.
-    fn install(&self, program: &Program, name: &str) -> Result<PathBuf> {
-        let archive = program.archive.as_ref().filter(|_| self.release_pages_answer());
-        let has_conda_forge = || program.is_on_conda_forge && process::find(MICROMAMBA).is_some();
-        let from_conda_forge = || self.try_binary(program, name, |place| program.install_from_conda_forge(place));
-        archive
-            .and_then(|archive| self.try_binary(program, name, |place| archive.unpack_to(place)))
-            .or_else(|| has_conda_forge().then(from_conda_forge)?)
-            .map_or_else(|| self.folder.install(name, |place| program.install_from_registry(place)), Ok)
-    }
-
-    /// Installs a program that somebody else has built. Returns `None` if that fails, or if it doesn't run here.
-    fn try_binary(&self, program: &Program, name: &str, fill: impl FnOnce(&Path) -> Result<()>) -> Option<PathBuf> {
-        let installed = self.folder.install(name, |place| {
-            fill(place)?;
-            // A program for another version of the operating system may not run.
-            let runs = |folder: PathBuf| program.runs_as(&folder.join(program.name));
-            if program.find_in(place).is_some_and(runs) {
-                return Ok(());
-            }
-            Err(Error::Repository(format!("the published {} does not run on this machine", program.name)))
-        });
-        installed.inspect_err(|reason| say::note(format_args!("{reason} Trying the next source instead."))).ok()
-    }
-
-    /// Whether release pages are reachable. Checks once per run, because the result is the same for every tool.
-    fn release_pages_answer(&self) -> bool {
-        *self.release_pages_answer.get_or_init(|| {
-            let answer = release_page::answer();
-            if !answer {
-                say::note("the release pages of the tools do not answer. Trying the registries instead");
-            }
-            answer
-        })
     }
 }
 
