@@ -34,7 +34,7 @@ fn every_command_reads_every_form_of_a_file() {
     let run = "{\"world\": {\"seed\": 7, \"servers\": 3}, \"commands\": [], \"until\": 1000}\n";
     let scenario = sample("static/scenarios/01-first-election.json");
     let level = sample("static/attacks/01-make-it-lie.json");
-    let results = sample("tests/released/results/simulated.json");
+    let results = sample("tests/released/data/results/0.1.0/simulated.json");
     for (text, before, after) in [
         (run, &["run"][..], &["--json"][..]),
         (run, &["replay"], &["--json"]),

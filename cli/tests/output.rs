@@ -99,7 +99,8 @@ fn a_failed_answer_is_in_the_json_output() {
 #[test]
 fn tables_fit_a_terminal() {
     let folder = Folder::new("width");
-    fs::write(folder.join("load.json"), sample("tests/released/results/simulated.json")).expect("our folder");
+    fs::write(folder.join("load.json"), sample("tests/released/data/results/0.1.0/simulated.json"))
+        .expect("our folder");
     let plan = ["rehearse", "--voters", "1,2,3", "--want", "1,2,4", "--runs", "2"];
     for arguments in [&["join", "load.json"][..], &plan] {
         let output = raftarium(&folder, arguments).stdout;
@@ -131,7 +132,8 @@ fn lost_results_are_an_error() {
     use crate::program::command;
 
     let folder = Folder::new("full-disk");
-    fs::write(folder.join("load.json"), sample("tests/released/results/simulated.json")).expect("our folder");
+    fs::write(folder.join("load.json"), sample("tests/released/data/results/0.1.0/simulated.json"))
+        .expect("our folder");
     let full = || fs::OpenOptions::new().write(true).open("/dev/full").expect("Linux has it");
     for arguments in [&["join", "load.json"][..], &["join", "load.json", "--json"], &["help"]] {
         let output = command(&folder, arguments).stdout(full()).output().expect("the program starts");

@@ -9,14 +9,7 @@ use serde_json::Value;
 
 use crate::program::{here, raftarium, raftarium_with, sample};
 
-/// The folders of the samples, from the oldest release on. A call can use the inputs of all of them.
-const SAMPLES: [&str; 5] = [
-    "tests/released/d300d15e/raftarium",
-    "tests/released/202da6da/raftarium",
-    "tests/released/70059bb6/raftarium",
-    "tests/released/2d3de3e0/raftarium",
-    "tests/released/496930bf/raftarium",
-];
+const SAMPLES: &str = "tests/released/interfaces/raftarium";
 
 /// The fields that name a kind of result, or repeat an option. Other fields keep only their type, because a later
 /// version may correct a result or its wording.
@@ -32,15 +25,9 @@ const CORRECTED: [&str; 3] = [
     "The whiteboard can't tell which entries can be lost. Line 3 was not understood, and can change the answer.",
 ];
 
-/// Returns the text that all releases have in the file `name`. A release that added no flag has no `flags.txt`.
-fn of_all_releases(name: &str) -> String {
-    let paths = SAMPLES.map(|folder| format!("{folder}/{name}"));
-    paths.iter().filter(|path| here().join("..").join(path).exists()).map(|path| sample(path)).collect()
-}
-
 #[test]
 fn all_flags_are_accepted() {
-    for line in of_all_releases("flags.txt").lines() {
+    for line in sample(&format!("{SAMPLES}/flags.txt")).lines() {
         // With `--help` at the end, the program reads all arguments, but does no work.
         let output = raftarium(here(), &line.split(' ').skip(1).chain(["--help"]).collect::<Vec<_>>());
         assert!(output.code == Some(0) && !output.stdout.is_empty(), "{line}: {}", output.stderr);
@@ -49,7 +36,7 @@ fn all_flags_are_accepted() {
 
 #[test]
 fn command_lines_keep_their_exit_codes_fields_and_files() {
-    let transcript = of_all_releases("results.txt");
+    let transcript = sample(&format!("{SAMPLES}/results.txt"));
     let calls: Vec<&str> = transcript.split("$ raftarium").skip(1).collect();
     assert!(!calls.is_empty());
     let problem = |call: &&str| repeat(call).err().map(|error| format!("raftarium{}: {error}", first_line(call)));
@@ -67,9 +54,7 @@ fn repeat(call: &str) -> Result<(), String> {
     let call = &if first_line(call) == corrected { call.replace(wrong, right) } else { call.to_owned() };
 
     let folder = Folder::new("released");
-    for release in SAMPLES {
-        copy(&here().join("..").join(release).join("inputs"), &folder);
-    }
+    copy(&here().join("..").join(SAMPLES).join("inputs"), &folder);
     let inputs = files(&folder, "");
     let (line, stdin) = match first_line(call).split_once(" < ") {
         Some((line, file)) => (line, fs::read(folder.join(file)).expect(file)),

@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::program::{here, raftarium, sample};
 
 const DIFFERENT: &str = "This version plays the run differently.";
-const CHANGED_FILE: &str = "../tests/released/links/changed-replay.json";
+const CHANGED_FILE: &str = "../tests/released/data/runs/0.1.0-changed.json";
 
 fn likeness(run: &str) -> Value {
     raftarium(here(), &["replay", run, "--json"]).objects()[0]["saved"]["likeness"].clone()
@@ -14,7 +14,7 @@ fn likeness(run: &str) -> Value {
 
 #[test]
 fn changed_runs_of_the_first_release_get_a_warning() {
-    let link = sample("tests/released/links/changed-link.txt");
+    let link = sample("tests/released/data/run-links/0.1.0-changed.txt");
     for run in [CHANGED_FILE, link.trim()] {
         assert!(raftarium(here(), &["replay", run]).stdout.contains(DIFFERENT), "{run}");
         assert_eq!(likeness(run), "different", "{run}");
@@ -31,13 +31,13 @@ fn a_run_without_a_check_is_never_called_the_same() {
 
 #[test]
 fn a_trace_opens_and_shows_its_own_events() {
-    let ended = raftarium(here(), &["replay", "../tests/released/links/changed-trace.json"]);
+    let ended = raftarium(here(), &["replay", "../tests/released/data/traces/0.1.0-changed.json"]);
     let (_, saved) = ended.stdout.split_once("The saved events").unwrap_or_else(|| panic!("{}", ended.text()));
     assert!(
         ended.stdout.contains(DIFFERENT) && saved.lines().last().is_some_and(|line| line.contains("removed")),
         "{saved}"
     );
-    assert_eq!(likeness("../tests/released/trace.json"), "same");
+    assert_eq!(likeness("../tests/released/data/traces/0.1.0.json"), "same");
 }
 
 #[test]

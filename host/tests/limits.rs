@@ -206,7 +206,8 @@ fn an_operator_skips_a_command_that_panics() {
 
 #[test]
 fn the_sample_of_a_restored_server_with_a_skipped_command_opens_whole() {
-    let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("b97aed48/service");
+    let sample =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("data/server-folders/0.1.2-early-sum");
     let [whole, cut] = ["sample", "cut"].map(Folder::new);
     for folder in [&whole, &cut] {
         copy(&sample, folder);

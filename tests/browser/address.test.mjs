@@ -132,7 +132,7 @@ test("each way back from Build returns to the run", async (t) => {
 });
 
 test("a link to Build is repaired, or reported as damaged", async (t) => {
-  const link = released("build-link.txt").trim();
+  const link = released("data/build-links/0.1.2-early.txt").trim();
   const { page, button, problems } = await build(visit, t, { link: `${link.replace("=", "%3D")}).` });
   await button("Start an attack").waitFor();
   assert.equal(page.url(), `${visit.url}build/${link}`);

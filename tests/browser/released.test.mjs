@@ -19,7 +19,7 @@ const ADDRESSES = {
   "#seed=7&servers=3&at=900": "#seed=7&servers=3",
   "#seed=9&servers=4&with=pre_vote:true": "#seed=9&servers=4&with=pre_vote:true",
   // The page adds a check to the run.
-  [sample("page.json")["raftarium-last-run"]]: "#run=1.",
+  [sample("data/saved-state/0.1.0.json")["raftarium-last-run"]]: "#run=1.",
   "#lesson=6&beat=5": "#lesson=06-when-is-an-entry-safe&step=9",
   "#lesson=08-clients": "#lesson=08-clients",
   "#scenario=8": "#scenario=08-figure-8",
@@ -50,7 +50,7 @@ test("released addresses open", async (t) => {
 });
 
 test("the state that a released page has saved is there, whole", async (t) => {
-  const saved = sample("page.json");
+  const saved = sample("data/saved-state/0.1.0.json");
   const { page, person, problems } = await meet(visit, t, "");
   /** Loads the page again, with these items in the browser's storage. @param {Record<string, string>} items */
   const returnWith = async (items) => {

@@ -24,9 +24,9 @@ async function versionsOf(page) {
 }
 
 test("a link of 0.1.2 runs, and the work of 0.1.2 becomes versions beside a damaged version", async (t) => {
-  const { code, progress } = sample("build.json");
+  const { code, progress } = sample("data/build-work/0.1.2-early.json");
   const { own, proven } = JSON.parse(progress);
-  const { page, editor, button, saved, problems } = await build(visit, t, { code, link: text("build-link.txt") });
+  const { page, editor, button, saved, problems } = await build(visit, t, { code, link: text("data/build-links/0.1.2-early.txt") });
   await editor.getByText("onTimeout").first().waitFor();
   await button("Attack it yourself").click();
   await page.getByRole("combobox", { name: "Speed" }).selectOption("5×");
@@ -47,7 +47,7 @@ test("a link of 0.1.2 runs, and the work of 0.1.2 becomes versions beside a dama
 });
 
 test("a link repeats an attack by hand, and its copy keeps own work as a version", async (t) => {
-  const link = text("3c542645/build-attack-link.txt");
+  const link = text("data/build-links/0.1.3-early.txt");
   const { page, button, result, story, saved, problems } = await build(visit, t, { code: "// mine", link });
   await button("Play the shared attack").click();
   assert.match(await result(), /^Term 1 has two leaders\s+S1 has won term 1, and now S3/);
@@ -70,7 +70,7 @@ test("a link repeats an attack by hand, and its copy keeps own work as a version
 });
 
 test("stored versions open with their texts, times and steps", async (t) => {
-  const stored = sample("ee9ef895/build-versions.json");
+  const stored = sample("data/build-work/0.1.3-early-versions.json");
   const [passing, pasted, extended] = Object.values(stored).map((value) => JSON.parse(value));
   const { page, button, saved, problems } = await build(visit, t);
   await page.evaluate((values) => void Object.assign(localStorage, values), stored);
@@ -87,7 +87,7 @@ test("stored versions open with their texts, times and steps", async (t) => {
 });
 
 test("the code, the steps and the versions of 0.1.3 are in Build", async (t) => {
-  const saved = sample("70059bb6/page.json");
+  const saved = sample("data/saved-state/0.1.3.json");
   const { page, person, problems } = await openWith(visit, t, saved, "build/");
   await person.field("Program").getByText("// Read this again").waitFor();
   await person.button("1. Elections, passed").waitFor();
@@ -101,7 +101,7 @@ test("the code, the steps and the versions of 0.1.3 are in Build", async (t) => 
 });
 
 test("a stored run opens before its harm, with its story, the test's verdict and no other", async (t) => {
-  const { address, storage } = sample("68b24dfa/build-run.json");
+  const { address, storage } = sample("data/build-work/0.1.3-early-run.json");
   const { page, problems, button } = await build(visit, t);
   await page.evaluate((stored) => Object.assign(sessionStorage, stored), storage);
   await page.goto(visit.url + address);

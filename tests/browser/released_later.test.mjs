@@ -34,7 +34,7 @@ test("the new addresses open", async (t) => {
     ["#attack=6&moves=200-crash-1_600-restart-5", page.getByText("Somebody made this cluster lie, in 2 moves.")],
     ["#scenario=08-figure-8&beat=2", person.lesson],
     ["#your-cluster", person.button("Show an example")],
-    [text("result-link.txt"), page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" })],
+    [text("data/result-links/0.1.2-early.txt"), page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" })],
   ];
   for (const [address, part] of addresses) {
     await page.evaluate((/** @type {string} */ to) => (location.hash = to), address);
@@ -49,7 +49,7 @@ test("the new addresses open", async (t) => {
 
 test("a released link keeps its repeated faults", async (t) => {
   /** @type {{ link: string }[]} */
-  const links = sample("d300d15e/links.json");
+  const links = sample("data/run-links/0.1.1.json");
   const link = links.find((one) => one.link.includes("&repeat="))?.link;
   assert.ok(link);
   const { page, person, problems } = await meet(visit, t, link);
@@ -63,7 +63,7 @@ test("a released link keeps its repeated faults", async (t) => {
 
 test("the state that the second release has saved is there, whole", async (t) => {
   /** @type {Record<string, string>} */
-  const saved = sample("d300d15e/page.json");
+  const saved = sample("data/saved-state/0.1.1.json");
   const { page, person, problems } = await meet(visit, t, "");
   await page.evaluate((/** @type {typeof saved} */ all) => Object.entries(all).forEach(([key, value]) => localStorage.setItem(key, value)), saved);
   await page.goto(visit.url);
@@ -84,7 +84,7 @@ test("the state that the second release has saved is there, whole", async (t) =>
 
 test("the progress that the third release has saved is there, whole", async (t) => {
   /** @type {Record<string, string>} */
-  const saved = sample("202da6da/page.json");
+  const saved = sample("data/saved-state/0.1.2.json");
   const { page, person, problems } = await meet(visit, t, "");
   await page.evaluate((/** @type {typeof saved} */ all) => Object.entries(all).forEach(([key, value]) => localStorage.setItem(key, value)), saved);
   await page.goto(visit.url);
@@ -115,7 +115,7 @@ const OF_TAB = {
   },
 };
 
-for (const { address, key, value } of sample("202da6da/tabs.json")) {
+for (const { address, key, value } of sample("data/saved-tabs/0.1.2.json")) {
   test(`a tab continues with the released value of ${key}`, async (t) => {
     // The page overwrites the task when it closes, so the value comes with the next load.
     const { page, person, problems } = await meet(visit, t, "?view=embed");
@@ -133,7 +133,7 @@ test("records that the released package has saved in IndexedDB are there, whole"
   t.after(() => page.close());
   await page.goto(`${host.url}web/js/package.json`);
   /** @type {string[]} */
-  const records = sample("d300d15e/node.json").servers[2];
+  const records = sample("data/node-records/0.1.1.json").servers[2];
   const save = async (/** @type {[string, string[]]} */ [script, all]) => {
     const storage = await (await import(script)).indexedDBStorage("S2");
     const bytes = all.map((record) => Uint8Array.from(atob(record), (letter) => letter.charCodeAt(0)));

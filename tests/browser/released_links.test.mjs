@@ -13,7 +13,7 @@ const visit = await startVisit({ reducedMotion: "reduce", permissions: ["clipboa
 after(() => visit.close());
 
 test("a link with a viewpoint opens whole", async (t) => {
-  const { page, person, problems } = await meet(visit, t, text("271a5920/viewpoint-link.txt"));
+  const { page, person, problems } = await meet(visit, t, text("data/run-links/0.1.3-early-viewpoint.txt"));
 
   const { question, causes } = await person.answer();
   assert.equal(question, "Why is entry 2 on S1 not committed?");
@@ -26,7 +26,7 @@ test("a link with a viewpoint opens whole", async (t) => {
 });
 
 test("a stored link to a whiteboard opens whole", async (t) => {
-  const { page, problems } = await meet(visit, t, text("98b961c9/whiteboard-link.txt"));
+  const { page, problems } = await meet(visit, t, text("data/whiteboard-links/0.1.3-early.txt"));
   const board = new Whiteboard(page);
   await board.answered();
 
@@ -39,7 +39,7 @@ test("a stored link to a whiteboard opens whole", async (t) => {
 });
 
 test("a link to a whiteboard of version 3 keeps its changed rule and its steps", async (t) => {
-  const { page } = await meet(visit, t, text("496930bf/whiteboard-3-link.txt"));
+  const { page } = await meet(visit, t, text("data/whiteboard-links/0.1.5.txt"));
   const board = new Whiteboard(page);
   await board.answered();
 
@@ -48,7 +48,7 @@ test("a link to a whiteboard of version 3 keeps its changed rule and its steps",
 });
 
 test("an own exercise travels whole in its link, also to the presenter view", async (t) => {
-  const { page, person, problems } = await meet(visit, t, text("exercise-link.txt"));
+  const { page, person, problems } = await meet(visit, t, text("data/lesson-links/0.1.2-early.txt"));
   await person.lesson.getByText("Kann der Client noch schreiben?").waitFor();
   const link = await page.evaluate(() => location.hash);
 
@@ -63,7 +63,7 @@ test("an own exercise travels whole in its link, also to the presenter view", as
 });
 
 test("the new addresses of 0.1.4 open", async (t) => {
-  const links = sample("2d3de3e0/page-links.json");
+  const links = sample("data/page-links/0.1.4.json");
   const { page, person, problems } = await meet(visit, t, links.whiteboard);
   const board = new Whiteboard(page);
   assert.match(await board.logs.inputValue(), /^votes to win: 2$/m);
@@ -86,7 +86,7 @@ test("the new addresses of 0.1.4 open", async (t) => {
 });
 
 test("the stored sample of a tab opens whole, and a later version falls back to the address", async (t) => {
-  const tab = sample("baca02b0/stops.json");
+  const tab = sample("data/saved-tabs/0.1.3-early-stops.json");
   const open = async (change) => {
     const storage = Object.entries(tab.storage).map(([key, value]) => [key, change(value)]);
     const met = await meet(visit, t, "#seed=1");

@@ -36,7 +36,7 @@ async function shows(person, { servers, logs }, address) {
 }
 
 test("the address of a first visit plays the same run, and the addresses after its clicks open their moments", async (t) => {
-  const [first, ...later] = sample("496930bf/lab-links.json");
+  const [first, ...later] = sample("data/page-links/0.1.5-lab.json");
   const { page, person } = await meet(visit, t, first.link);
   await person.reach(first.at);
   await shows(person, first, first.link);
@@ -50,7 +50,7 @@ test("the address of a first visit plays the same run, and the addresses after i
 
 test("a link to a step of each lesson opens that step", async (t) => {
   const { page, person } = await meet(visit, t, "#learn");
-  for (const step of [...sample("496930bf/course.json"), ...sample("c65c9103/course.json")]) {
+  for (const step of [...sample("data/saved-state/0.1.5-course.json"), ...sample("data/saved-state/0.1.6-course.json")]) {
     await go(page, step.link);
     await shows(person, step, step.link);
   }
@@ -58,14 +58,14 @@ test("a link to a step of each lesson opens that step", async (t) => {
 
 test("a student who stopped in a lesson continues at the same step", async (t) => {
   // Each place costs a load of the page.
-  const step = sample("496930bf/course.json").find(({ link }) => link.startsWith("#lesson=06"));
+  const step = sample("data/saved-state/0.1.5-course.json").find(({ link }) => link.startsWith("#lesson=06"));
   const { person, problems } = await openWith(visit, t, { "raftarium-course": step.saved }, "");
   await shows(person, step, step.saved);
   assert.deepEqual(problems, []);
 });
 
 test("a student of 0.1.6 keeps the step and the solved task, and a tab keeps skipping the recap", async (t) => {
-  const step = sample("c65c9103/course.json").find(({ link }) => link.startsWith("#lesson=04"));
+  const step = sample("data/saved-state/0.1.6-course.json").find(({ link }) => link.startsWith("#lesson=04"));
   const { page, person, problems } = await openWith(visit, t, { "raftarium-course": step.saved }, "");
   await shows(person, step, step.saved);
 
@@ -78,7 +78,7 @@ test("a student of 0.1.6 keeps the step and the solved task, and a tab keeps ski
   assert.deepEqual(problems, []);
 });
 
-for (const name of ["496930bf/tasks.json", "c65c9103/tasks.json"]) {
+for (const name of ["data/saved-tabs/0.1.5-tasks.json", "data/saved-tabs/0.1.6-tasks.json"]) {
   test(`a tab of ${name} keeps the run and the progress of each task`, (t) => opensTasks(t, sample(name)));
 }
 
@@ -124,7 +124,7 @@ async function playsAttack(person, { link, servers }, address) {
 }
 
 test("the link of each won attack plays its moves, also in the form that the page copies", async (t) => {
-  const attacks = sample("496930bf/attack-links.json");
+  const attacks = sample("data/page-links/0.1.5-attacks.json");
   const { person } = await meet(visit, t, "#learn");
   for (const attack of attacks) await playsAttack(person, attack, attack.link);
 

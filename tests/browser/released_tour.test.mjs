@@ -14,9 +14,9 @@ import { openWith, sample, text } from "./released_samples.mjs";
  * These places are numbers, so a new or removed screen shifts all later places. Each of the `stops` costs a load of the page.
  */
 const TOURS = {
-  "0.1.4": { screens: sample("2d3de3e0/tour.json"), stops: ["timeout", "holders", "step-down"] },
-  "0.1.5": { screens: sample("496930bf/tour.json"), stops: ["copies", "your-leader", "refusal", "your-faults"] },
-  "0.1.6": { screens: sample("c65c9103/tour.json"), stops: ["tie", "partitions"] },
+  "0.1.4": { screens: sample("data/tour-links/0.1.4.json"), stops: ["timeout", "holders", "step-down"] },
+  "0.1.5": { screens: sample("data/tour-links/0.1.5.json"), stops: ["copies", "your-leader", "refusal", "your-faults"] },
+  "0.1.6": { screens: sample("data/tour-links/0.1.6.json"), stops: ["tie", "partitions"] },
 };
 
 /** A screen that was removed or renamed has the screen that its readers get instead. */
@@ -53,7 +53,7 @@ for (const [release, { screens, stops }] of Object.entries(TOURS)) {
 }
 
 test("a translation of 0.1.5 shows its texts on the screens that still exist", async (t) => {
-  const translation = sample("496930bf/tour-language.json");
+  const translation = sample("data/tour-languages/0.1.5.json");
   await visit.context.route("**/tour/zh-Hans.json", (route) => route.fulfill({ json: translation }));
   t.after(() => visit.context.unrouteAll());
   const { page, problems } = await openWith(visit, t, {}, "#tour&lang=zh-Hans");
@@ -68,12 +68,12 @@ test("a translation of 0.1.5 shows its texts on the screens that still exist", a
 });
 
 test("a lecture keeps the tour and a question without logs, and its result counts skipped questions", async (t) => {
-  const { page, person, problems } = await openWith(visit, t, {}, `${text("0.1.4/lecture-link.txt")}&part=8`);
+  const { page, person, problems } = await openWith(visit, t, {}, `${text("data/lecture-links/0.1.4-early.txt")}&part=8`);
   await shows(page, "welcome");
   await person.button("Next part").click();
   await page.locator(".text-only").getByText("Is <b>x</b> safe?").waitFor();
 
-  await page.goto(visit.url + text("0.1.4/lecture-result-link.txt"));
+  await page.goto(visit.url + text("data/result-links/0.1.4-early-lecture.txt"));
   await page.getByRole("row", { name: "Student 1 1 of 8 right" }).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -9,8 +9,8 @@ import { startVisit } from "./harness.mjs";
 import { eventually } from "./person.mjs";
 import { openWith, sample, text } from "./released_samples.mjs";
 
-const saved = sample("70059bb6/page.json");
-const links = sample("70059bb6/page-links.json");
+const saved = sample("data/saved-state/0.1.3.json");
+const links = sample("data/page-links/0.1.3.json");
 
 const visit = await startVisit({ reducedMotion: "reduce" });
 after(() => visit.close());
@@ -66,14 +66,14 @@ test("the progress, the practice, the answers and the lectures of 0.1.3 are ther
 });
 
 test("a stored lecture opens from its file, its link and the storage, and its result counts", async (t) => {
-  const link = text("f4445c08/lecture-link.txt");
-  const { page, person, problems } = await openWith(visit, t, sample("f4445c08/lecture-storage.json"), "#teach");
+  const link = text("data/lecture-links/0.1.3-early.txt");
+  const { page, person, problems } = await openWith(visit, t, sample("data/saved-state/0.1.3-early-lectures.json"), "#teach");
   await page.getByText("28 minutes 7 parts").waitFor();
   assert.equal(await person.field("Title of the lecture").inputValue(), "Wahlen");
   await person.button("Undo").click();
   await page.getByText("50 minutes 10 parts").waitFor();
 
-  await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(text("f4445c08/lecture.json")) });
+  await page.getByLabel("File to open").setInputFiles({ name: "a.json", mimeType: "application/json", buffer: Buffer.from(text("data/lectures/0.1.3-early.json")) });
   await page.getByText("28 minutes 7 parts").waitFor();
   await page.goto(`${visit.url}${link}&part=end`);
   await page.getByText("You have answered 1 of 4 right").waitFor();
@@ -86,7 +86,7 @@ test("a stored lecture opens from its file, its link and the storage, and its re
   await person.button("Key").click();
   await page.getByText("S1 hat die Stimmen.").waitFor();
 
-  await page.goto(visit.url + text("f4445c08/lecture-result-link.txt"));
+  await page.goto(visit.url + text("data/result-links/0.1.3-early-lecture.txt"));
   await page.getByRole("row", { name: "Student 1 1 of 3 right wrong wrong" }).waitFor();
   assert.deepEqual(problems, []);
 });
@@ -97,7 +97,7 @@ async function download(person, button) {
   return JSON.parse(await readFile(await file.path(), "utf8"));
 }
 
-for (const name of ["2d3de3e0/lecture-2.json", "496930bf/lecture-3.json"]) {
+for (const name of ["data/lectures/0.1.4.json", "data/lectures/0.1.5.json"]) {
   test(`${name} opens, and is saved again with the same whiteboards`, async (t) => {
     const { title, parts } = sample(name);
     const { page, person, problems } = await openWith(visit, t, {}, "#teach");
@@ -111,7 +111,7 @@ for (const name of ["2d3de3e0/lecture-2.json", "496930bf/lecture-3.json"]) {
 }
 
 test("a practice link of version 1 opens with stored results, and the keyboard gives a right answer", async (t) => {
-  const { link, storage } = sample("54d279a6/practice.json");
+  const { link, storage } = sample("data/practice-links/0.1.3-early.json");
   const { page, person, problems } = await openWith(visit, t, storage, link);
 
   await eventually("the question has the focus", () => page.evaluate(() => document.activeElement.id === "question"));
@@ -128,7 +128,7 @@ test("a practice link of version 1 opens with stored results, and the keyboard g
 });
 
 test("a practice link of version 2 keeps its question and its answer", async (t) => {
-  const { link, logs } = sample("0.1.4/practice.json");
+  const { link, logs } = sample("data/practice-links/0.1.4-early.json");
   const { page, person, problems } = await openWith(visit, t, {}, link);
   for (const [server, ...terms] of logs.split("; ").map((log) => log.split(" "))) {
     for (const [place, term] of terms.entries()) {
@@ -164,10 +164,10 @@ async function openWithFile(t, name) {
 const FINISHED = [/^Raft in ten minutes.* done/, /^Attack 1: .* done$/, /^Lesson 1: .* done$/];
 
 for (const { name, stations } of [
-  { name: "0.1.4/raftarium-work.json", stations: [] },
-  { name: "2d3de3e0/raftarium-work.json", stations: [...FINISHED, /^Continue with lesson 3/] },
-  { name: "2d3de3e0/page.json", stations: [...FINISHED, /^Continue with lesson 3/] },
-  { name: "496930bf/page.json", stations: [...FINISHED, /^Continue with lesson 5/] },
+  { name: "data/work-files/0.1.4-early.json", stations: [] },
+  { name: "data/work-files/0.1.4.json", stations: [...FINISHED, /^Continue with lesson 3/] },
+  { name: "data/saved-state/0.1.4.json", stations: [...FINISHED, /^Continue with lesson 3/] },
+  { name: "data/saved-state/0.1.5.json", stations: [...FINISHED, /^Continue with lesson 5/] },
 ]) {
   test(`the progress, the practice, the lectures and the code in ${name} are there`, async (t) => {
     const isFile = "format" in sample(name);
@@ -189,7 +189,7 @@ for (const { name, stations } of [
 }
 
 test("the answer in the offered lecture of 0.1.5 is there, and the histories reach the next file", async (t) => {
-  const stored = sample("496930bf/page.json");
+  const stored = sample("data/saved-state/0.1.5.json");
   const { page, person, problems } = await openWith(visit, t, stored, "#lecture=raft-in-45-minutes&part=end");
   await page.getByText("S1 asks S2 for its vote in a new term. What does S2 do?").waitFor();
   await page.getByText(/\b1 of \d+ right/).waitFor();
@@ -204,7 +204,7 @@ test("the answer in the offered lecture of 0.1.5 is there, and the histories rea
 });
 
 test("the lab keeps the speed and the tab that a visitor of 0.1.4 has chosen", async (t) => {
-  const { page, problems } = await openWith(visit, t, sample("2d3de3e0/page.json"), "#seed=7&servers=3&at=900");
+  const { page, problems } = await openWith(visit, t, sample("data/saved-state/0.1.4.json"), "#seed=7&servers=3&at=900");
   await page.getByRole("tabpanel", { name: "Data" }).waitFor();
   assert.equal(await page.getByLabel("Speed", { exact: true }).locator(":checked").textContent(), "1/20×");
   assert.deepEqual(problems, []);

@@ -11,10 +11,10 @@ import { detachFromServiceWorkers, takenOver } from "./service_worker.mjs";
 
 /** The folders of `worker.js` and of `offline.js`. */
 const RELEASES = {
-  "0.1.0": { worker: "released", offline: "released" },
-  "0.1.2": { worker: "released/202da6da", offline: "released/202da6da" },
-  "0.1.3": { worker: "released/70059bb6", offline: "released/70059bb6" },
-  "0.1.4 and 0.1.5": { worker: "released/2d3de3e0", offline: "released/70059bb6" },
+  "0.1.0": { worker: "released/0.1.0", offline: "released/0.1.0" },
+  "0.1.2": { worker: "released/0.1.2", offline: "released/0.1.2" },
+  "0.1.3": { worker: "released/0.1.3", offline: "released/0.1.3" },
+  "0.1.4 and 0.1.5": { worker: "released/0.1.4", offline: "released/0.1.3" },
 };
 const CURRENT = { worker: "../../static", offline: "../../static" };
 

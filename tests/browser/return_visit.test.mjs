@@ -11,7 +11,7 @@ import { text as sample } from "./released_samples.mjs";
 import { detachFromServiceWorkers, takenOver } from "./service_worker.mjs";
 
 const read = (file) => readFile(new URL(file, import.meta.url), "utf8");
-const { link: packedRun } = JSON.parse(sample("d300d15e/links.json")).find(({ link }) => link.includes("#run="));
+const { link: packedRun } = JSON.parse(sample("data/run-links/0.1.1.json")).find(({ link }) => link.includes("#run="));
 
 const text = (words) => (page) => page.getByText(words).first();
 const lesson = (page) => page.getByRole("region", { name: /^(Lesson|Attack)$/ });
@@ -28,11 +28,11 @@ const ADDRESSES = [
   ["#seed=42", (page) => page.getByRole("slider", { name: "Moment" })],
   ["?view=embed#seed=7&servers=3&at=900", server],
   [packedRun.slice(packedRun.indexOf("#")), (page) => page.getByRole("slider", { name: "Moment" })],
-  [sample("exercise-link.txt"), text("Kann der Client noch schreiben?")],
-  [sample("result-link.txt"), (page) => page.getByRole("row", { name: /A lost vote/ })],
+  [sample("data/lesson-links/0.1.2-early.txt"), text("Kann der Client noch schreiben?")],
+  [sample("data/result-links/0.1.2-early.txt"), (page) => page.getByRole("row", { name: /A lost vote/ })],
   ["#your-cluster", (page) => page.getByRole("button", { name: "Show an example" })],
   ["build/", text("Call an election")],
-  [`build/${sample("build-link.txt")}`, (page) => page.getByRole("textbox", { name: "Program" }).getByText("onTimeout").first()],
+  [`build/${sample("data/build-links/0.1.2-early.txt")}`, (page) => page.getByRole("textbox", { name: "Program" }).getByText("onTimeout").first()],
 ];
 
 /** Starts a browser, and a host for a folder that the test can change. */
@@ -124,23 +124,23 @@ test("after the host got a new version, everything opens in that version, and la
   await open("#lesson=2", lesson, isNext);
 });
 
-/** Puts the service worker of a released commit on the host. A small page stands for the real one. */
-async function publishRelease(folder, commit) {
+/** Puts the service worker of a release on the host. A small page stands for the real one. */
+async function publishRelease(folder, release) {
   const started = 'addEventListener("load", () => dispatchEvent(new Event("TrunkApplicationStarted")))';
-  const template = await read(`released/${commit}/offline.js`);
+  const template = await read(`released/${release}/offline.js`);
   const register = template.replace('"ROOT"', '"./"').replace('"STARTED"', '"TrunkApplicationStarted"');
   const page = `<!doctype html><script>${register}</script><script>${started}</script><h1>Released</h1>`;
   await rm(folder, { recursive: true });
   await mkdir(folder);
   await writeFile(path.join(folder, "index.html"), page);
-  await writeFile(path.join(folder, "worker.js"), (await read(`released/${commit}/worker.js`)).replace('"FILES"', '"./"'));
+  await writeFile(path.join(folder, "worker.js"), (await read(`released/${release}/worker.js`)).replace('"FILES"', '"./"'));
 }
 
 test("people with the service worker of 0.1.2 get this page, with their progress and their code", async (t) => {
   const { folder, visit, open } = await start(t);
-  const { code, progress } = JSON.parse(sample("build.json"));
-  const saved = { ...JSON.parse(sample("202da6da/page.json")), "raftarium-build-code": code, "raftarium-build": progress };
-  await publishRelease(folder, "202da6da");
+  const { code, progress } = JSON.parse(sample("data/build-work/0.1.2-early.json"));
+  const saved = { ...JSON.parse(sample("data/saved-state/0.1.2.json")), "raftarium-build-code": code, "raftarium-build": progress };
+  await publishRelease(folder, "0.1.2");
   await open("", text("Released"), async (page) => {
     await page.evaluate((saved) => Object.assign(localStorage, saved), saved);
     await isStored(page);
@@ -167,7 +167,7 @@ test("people with the service worker of 0.1.2 get this page, with their progress
 
 test("people with the service worker of 0.1.3 get this page at once, and an open window gets it offline", async (t) => {
   const { folder, visit, open } = await start(t);
-  await publishRelease(folder, "70059bb6");
+  await publishRelease(folder, "0.1.3");
   const old = await visit.context.newPage();
   await old.goto(visit.url);
   await isStored(old);
@@ -197,7 +197,7 @@ test("a served page appears at once in place of a stored release", async (t) => 
 
 test("a served page removes the stored release 0.1.2", async (t) => {
   const { folder, open } = await start(t);
-  await publishRelease(folder, "202da6da");
+  await publishRelease(folder, "0.1.2");
   await open("", text("Released"), isStored);
   await publishServed(folder);
   await open("#seed=7", text("Served"), async (page) => {

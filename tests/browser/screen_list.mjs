@@ -51,7 +51,7 @@ export const SCREENS = {
   practice: ["#practice=1.winners.1", (person) => person.button("Check").click()],
   lecture: ["#lecture=raft-in-50-minutes", ({ page }) => page.locator("main.slide").waitFor()],
   "exercise-form": [RUN, (person) => person.teach("Make an exercise from your run…")],
-  class: [readFileSync(new URL("../released/result-link.txt", import.meta.url), "utf8").trim(), (person) => person.page.getByRole("table").last().waitFor()],
+  class: [readFileSync(new URL("../released/data/result-links/0.1.2-early.txt", import.meta.url), "utf8").trim(), (person) => person.page.getByRole("table").last().waitFor()],
   task: ["#lesson=5&step=99", async (person) => {
     await person.button("Try it yourself").click();
     await person.page.getByRole("region", { name: "Task" }).waitFor();

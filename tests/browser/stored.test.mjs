@@ -27,7 +27,7 @@ async function follow(met, t) {
 }
 
 test("an old link whose failure is gone has a warning, which a person can dismiss", async (t) => {
-  const met = await meet(visit, t, sample("links/changed-link.txt"));
+  const met = await meet(visit, t, sample("data/run-links/0.1.0-changed.txt"));
   const words = "This version plays the run differently. It was saved as a failure, and now breaks no rule.";
   assert.equal(await warning(met).getByRole("alert").innerText(), words);
   await met.person.button("Dismiss the warning").press("Enter");
@@ -37,7 +37,7 @@ test("an old link whose failure is gone has a warning, which a person can dismis
 
 test("the address keeps the warning of a replay file until the run changes", async (t) => {
   const met = await meet(visit, t);
-  await give(met, "replay.json", sample("links/changed-replay.json"));
+  await give(met, "replay.json", sample("data/runs/0.1.0-changed.json"));
   await warning(met).getByText(/plays the run differently\..*saved hash/).waitFor();
   await eventually("the address contains the run", async () => (await hash(met.page)).startsWith("#run="));
   const other = await follow(met, t);
@@ -61,7 +61,7 @@ test("a saved run has a check, and only another run gets a warning", async (t) =
 
   await give(met, "other.json", JSON.stringify({ ...run, world: { ...run.world, seed: 43 } }));
   await warning(met).getByText(/elections, entries or answers/).waitFor();
-  for (const [name, text] of Object.entries({ "run.json": JSON.stringify(run), "trace.json": sample("trace.json"), "old.json": sample("run.json") })) {
+  for (const [name, text] of Object.entries({ "run.json": JSON.stringify(run), "trace.json": sample("data/traces/0.1.0.json"), "old.json": sample("data/runs/0.1.0.json") })) {
     await give(met, name, text);
     assert.equal(await warning(met).count(), 0, name);
   }
@@ -70,7 +70,7 @@ test("a saved run has a check, and only another run gets a warning", async (t) =
 test("a trace that plays differently shows its saved events, also on a phone", async (t) => {
   const met = await meet(visit, t, undefined, { size: { width: 360, height: 740 } });
   const { page, person } = met;
-  const text = sample("links/changed-trace.json");
+  const text = sample("data/traces/0.1.0-changed.json");
   await give(met, "trace.json", text);
   await shot(page, "changed-run");
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "the warning fits");

@@ -144,7 +144,7 @@ test("a teacher drops a file with results on the open dialog", async (t) => {
   await person.teach("Results of a class…");
   await page.getByText("Results are self-reported").waitFor();
   const devtools = await visit.context.newCDPSession(page);
-  const data = { items: [], files: [fileURLToPath(new URL("../released/result-link.txt", import.meta.url))], dragOperationsMask: 1 };
+  const data = { items: [], files: [fileURLToPath(new URL("../released/data/result-links/0.1.2-early.txt", import.meta.url))], dragOperationsMask: 1 };
   for (const type of /** @type {const} */ (["dragEnter", "dragOver", "drop"])) {
     await devtools.send("Input.dispatchDragEvent", { type, x: 640, y: 300, data });
   }
@@ -154,7 +154,7 @@ test("a teacher drops a file with results on the open dialog", async (t) => {
 test("a saved mail is counted, and a file without a result is named", async (t) => {
   const { page, person } = await meet(visit, t, "#teach");
   await person.button("Results of a class…").click();
-  const body = btoa(`https://example.org/${sample("result-link.txt")}`);
+  const body = btoa(`https://example.org/${sample("data/result-links/0.1.2-early.txt")}`);
   const mail = `From: student@example.org\r\nContent-Transfer-Encoding: base64\r\n\r\n${body}\r\n`;
   const [picker] = await Promise.all([page.waitForEvent("filechooser"), person.button("Choose files…").click()]);
   await picker.setFiles([

@@ -14,7 +14,7 @@ import { detachFromServiceWorkers, takenOver } from "./service_worker.mjs";
 const read = (file) => readFile(new URL(file, import.meta.url), "utf8");
 const current = { worker: await read("../../static/worker.js"), offline: await read("../../static/offline.js") };
 /** The scripts of the first release. Browsers still have them. */
-const released = { worker: await read("released/worker.js"), offline: await read("released/offline.js") };
+const released = { worker: await read("released/0.1.0/worker.js"), offline: await read("released/0.1.0/offline.js") };
 
 let folder;
 let visit;

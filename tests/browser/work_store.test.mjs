@@ -162,8 +162,8 @@ for (const [name, story, current, copies] of TRIPS) {
 }
 
 test("work that has left in a file of 0.1.4 returns as the newer work", async () => {
-  const [home, school] = [browser(JSON.parse(released("2d3de3e0/page.json"))), browser()];
-  await load(released("2d3de3e0/raftarium-work.json"), school);
+  const [home, school] = [browser(JSON.parse(released("data/saved-state/0.1.4.json"))), browser()];
+  await load(released("data/work-files/0.1.4.json"), school);
   work(school, "2");
   await transfer(school, home);
   assert.deepEqual([home.storage[CODE], home.storage[DRAFT]], ["code 2", "draft 2"]);
@@ -171,8 +171,8 @@ test("work that has left in a file of 0.1.4 returns as the newer work", async ()
 });
 
 test("the sample of a file with histories continues the released file", async () => {
-  const [home, file] = [browser(), released("0.1.5/raftarium-work.json")];
-  await load(released("2d3de3e0/raftarium-work.json"), home);
+  const [home, file] = [browser(), released("data/work-files/0.1.5-early.json")];
+  await load(released("data/work-files/0.1.4.json"), home);
   await load(file, home);
   assert.match(home.storage[CODE], /\/\/ continued$/);
   assert.match(home.storage[DRAFT], /continued/);
@@ -340,7 +340,7 @@ function contentOf(key, text) {
   return text.startsWith("{") ? JSON.parse(text) : text;
 }
 
-for (const sample of ["page.json", "d300d15e/page.json", "202da6da/page.json", "70059bb6/page.json"]) {
+for (const sample of ["data/saved-state/0.1.0.json", "data/saved-state/0.1.1.json", "data/saved-state/0.1.2.json", "data/saved-state/0.1.3.json"]) {
   test(`the work in the released storage ${sample} reaches another browser, whole`, async () => {
     const items = JSON.parse(released(sample));
     const fresh = browser();

@@ -124,7 +124,7 @@ test("a program without firstStart whose snapshot has never worked still restart
 
 test("an earlier storage without commands becomes safe without a warning", async (t) => {
   const [servers, journal] = [new Servers(t, [1]), new Journal("start ")];
-  const options = { ...journal.machine, storage: storageOf("0.1.4/node-from-0.1.3-unused.json"), firstStart: false };
+  const options = { ...journal.machine, storage: storageOf("data/node-initial-states/0.1.3-unused.json"), firstStart: false };
 
   await run(servers, options, ["a"]);
   await run(servers, options);
@@ -133,7 +133,7 @@ test("an earlier storage without commands becomes safe without a warning", async
   assert.deepEqual(servers.warnings, []);
 });
 
-for (const sample of ["0.1.4/node-initial-state.json", "0.1.4/node-after-downgrade.json"]) {
+for (const sample of ["data/node-initial-states/0.1.4-early.json", "data/node-initial-states/0.1.4-early-after-downgrade.json"]) {
   test(`the records in ${sample} have the initial state`, async (t) => {
     const [servers, journal] = [new Servers(t, [1]), new Journal("start abab")];
 
@@ -145,7 +145,7 @@ for (const sample of ["0.1.4/node-initial-state.json", "0.1.4/node-after-downgra
 
 test("an earlier storage with commands gets a warning, whose remedy works", async (t) => {
   const [servers, journal] = [new Servers(t, [1]), new Journal("start ab")];
-  const options = { ...journal.machine, storage: storageOf("0.1.4/node-from-0.1.3.json"), firstStart: false };
+  const options = { ...journal.machine, storage: storageOf("data/node-initial-states/0.1.3.json"), firstStart: false };
 
   await run(servers, options);
   assert.match(servers.warnings.join(), /server 1 has commands.*make a copy.*Reset your state.*snapshotAfterEntries: 1/);

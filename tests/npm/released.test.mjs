@@ -2,7 +2,7 @@
 // `tests/released/README.md` lists the samples.
 
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, rmSync, truncateSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync, rmSync, truncateSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 
@@ -15,6 +15,12 @@ import { repository } from "./harness.mjs";
 const samples = path.join(repository, "tests/released");
 /** @param {string} name */
 const text = (name) => readFileSync(path.join(samples, name), "utf8");
+
+/** Returns the names of all samples of a format. @param {string} pattern The format's folder and `/*`. */
+function all(pattern) {
+  const folder = path.dirname(pattern);
+  return readdirSync(path.join(samples, folder)).map((name) => `${folder}/${name}`);
+}
 
 await init();
 
@@ -33,16 +39,10 @@ function assertWhole(now, then, at = "run") {
   for (const [name, value] of Object.entries(then)) assertWhole(Reflect.get(now, name), value, `${at}.${name}`);
 }
 
-for (const [file, links] of /** @type {const} */ ([
-  ["run-in-javascript.json", "links.json"],
-  ["d300d15e/run-in-javascript.json", "d300d15e/links.json"],
-  ["202da6da/run-in-javascript.json", "202da6da/links.json"],
-  ["2d3de3e0/run-in-javascript.json", "2d3de3e0/links.json"],
-  ["496930bf/run-in-javascript.json", "496930bf/links.json"],
-])) {
+for (const file of all("data/javascript-runs/*")) {
   test(`${file} opens from JSON and from its link`, () => {
     const run = JSON.parse(text(file));
-    const [{ link }] = JSON.parse(text(links));
+    const [{ link }] = JSON.parse(text(file.replace("javascript-runs", "run-links")));
     for (const sim of [Simulation.fromJSON(run), Simulation.fromURL(link)]) {
       assertWhole(sim.toJSON(), run);
       if (run.check) assert.equal(sim.compareWithSaved()?.likeness, "same");
@@ -54,14 +54,7 @@ for (const [file, links] of /** @type {const} */ ([
 
 test("released scenarios play", () => {
   // The package leaves out the questions of lessons.
-  for (const file of [
-    "scenario.json",
-    "d300d15e/scenario.json",
-    "202da6da/scenario.json",
-    "70059bb6/scenario.json",
-    "2d3de3e0/scenario.json",
-    "496930bf/scenario.json",
-  ]) {
+  for (const file of all("data/scenarios/*")) {
     const sim = Simulation.fromScenario(text(file));
     assert.equal(sim.outcome?.failure, null, file);
     sim.free();
@@ -73,12 +66,12 @@ test("released scenarios play", () => {
 /** @param {string[]} stored */
 const decode = (stored) => stored.map((record) => new Uint8Array(Buffer.from(record, "base64")));
 
-for (const file of ["node.json", "d300d15e/node.json", "node-with-cluster.json", "202da6da/node.json", "70059bb6/node.json"]) {
+for (const file of all("data/node-records/*")) {
   test(`the records in ${file} open whole`, (t) =>
     assertClusterOpens(t, JSON.parse(text(file)), (_, stored) => ({ load: async () => decode(stored), save: async () => {} })));
 }
 
-for (const file of ["node-with-cluster.json", "202da6da/node.json", "70059bb6/node.json"]) {
+for (const file of ["data/node-records/0.1.2-early.json", "data/node-records/0.1.2.json", "data/node-records/0.1.3.json"]) {
   test(`the records in ${file} keep the ID of their cluster`, async () => {
     const storage = { load: async () => decode(JSON.parse(text(file)).servers[1]), save: async () => {} };
     const machine = { apply: () => {}, snapshot: () => new Uint8Array(), restore: () => {} };
@@ -87,10 +80,10 @@ for (const file of ["node-with-cluster.json", "202da6da/node.json", "70059bb6/no
   });
 }
 
-for (const folder of ["d300d15e/node-files", "70059bb6/node-files"]) {
+for (const folder of ["data/node-files/0.1.1", "data/node-files/0.1.3"]) {
   test(`the files in ${folder} open whole`, async (t) => {
     /** @type {Stored} */
-    const cluster = JSON.parse(text(`${folder}/../node.json`));
+    const cluster = JSON.parse(text(`${folder.replace("node-files", "node-records")}.json`));
     const copy = path.join(import.meta.dirname, "released-files", folder);
     rmSync(copy, { recursive: true, force: true });
     cpSync(path.join(samples, folder), copy, { recursive: true });
@@ -102,7 +95,7 @@ test("a stored file `end` accepts its records, and notices a cut", async (t) => 
   const copyOf = (/** @type {string} */ name) => {
     const copy = path.join(import.meta.dirname, "released-end", name);
     rmSync(copy, { recursive: true, force: true });
-    cpSync(path.join(samples, "04f885bc/node-files"), copy, { recursive: true });
+    cpSync(path.join(samples, "data/node-files/0.1.3-early"), copy, { recursive: true });
     return copy;
   };
 
@@ -165,7 +158,7 @@ async function assertClusterOpens(t, { voters, commands, servers }, storageOf) {
 }
 
 test("the steps that begin a beat of the element are still the same", () => {
-  const beats = { ...JSON.parse(text("d300d15e/beats.json")), ...JSON.parse(text("496930bf/beats.json")) };
+  const beats = JSON.parse(text("interfaces/beats.json"));
   for (const [file, numbers] of Object.entries(beats)) {
     /** @type {{ steps: { say?: string }[] }} */
     const { steps } = JSON.parse(readFileSync(path.join(repository, "static/scenarios", file), "utf8"));

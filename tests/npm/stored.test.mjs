@@ -13,7 +13,7 @@ import { refused, repository } from "./harness.mjs";
 await init();
 
 /** @param {string} name */
-const sample = (name) => readFileSync(path.join(repository, "tests/released/links", name), "utf8").trim();
+const sample = (name) => readFileSync(path.join(repository, "tests/released", name), "utf8").trim();
 /** @param {string} link */
 const ofLink = (link) => Simulation.fromURL(link).compareWithSaved();
 /** @param {string} seconds */
@@ -69,12 +69,13 @@ test("a run without a check is never called the same", () => {
 });
 
 test("links of the first fuzzer tell whether their failure is gone", () => {
-  const [gone, kept] = ["changed-link.txt", "failing-link.txt"].map((name) => ofLink(sample(name)));
+  const [gone, kept] = ["data/run-links/0.1.0-changed.txt", "data/run-links/0.1.0-failing.txt"].map((name) => ofLink(sample(name)));
   assert.deepEqual([gone?.likeness, gone?.warns, kept?.likeness, kept?.warns], ["different", true, "unknown", true]);
 });
 
 test("replay files of the first fuzzer tell whether they have changed", () => {
   const likeness = (/** @type {string} */ name) => Simulation.fromFile(sample(name)).compareWithSaved()?.likeness;
-  assert.deepEqual(["changed-replay.json", "../replay.json", "../run.json"].map(likeness), ["different", "same", "unknown"]);
-  assert.throws(() => Simulation.fromFile(sample("changed-trace.json")), { code: "malformed-run", message: /no trace/ });
+  const runs = ["data/runs/0.1.0-changed.json", "data/runs/0.1.0-replay.json", "data/runs/0.1.0.json"];
+  assert.deepEqual(runs.map(likeness), ["different", "same", "unknown"]);
+  assert.throws(() => Simulation.fromFile(sample("data/traces/0.1.0-changed.json")), { code: "malformed-run", message: /no trace/ });
 });

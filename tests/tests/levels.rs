@@ -112,7 +112,7 @@ fn released_links_play_the_runs_of_their_release_and_win() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     for (name, current) in levels().into_iter().filter(|(_, level)| level.off.is_some()) {
         let text = |folder: &Path| fs::read_to_string(folder.join(format!("{name}.json"))).expect("a text");
-        let released = Level::read(&text(&sample("70059bb6/attacks"))).expect("a valid level");
+        let released = Level::read(&text(&sample("data/attacks/0.1.3"))).expect("a valid level");
         let linked =
             Level::read_first_edition(&text(&root.join("static/attacks"))).expect("a valid level").unwrap_or(current);
 

@@ -169,9 +169,7 @@ mod tests {
 
     #[test]
     fn the_samples_of_the_releases_are_valid() {
-        let samples = ["202da6da", "70059bb6", "2d3de3e0"]
-            .map(|release| crate::workspace::read(&format!("tests/released/{release}/commands.txt")).unwrap())
-            .concat();
+        let samples = crate::workspace::read("tests/released/interfaces/commands.txt").unwrap();
         let lines = Vec::from_iter(samples.lines().filter_map(|line| line.strip_prefix("cargo xtask ")));
         assert!(!lines.is_empty());
 

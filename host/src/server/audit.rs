@@ -318,7 +318,9 @@ mod tests {
 
     #[test]
     fn the_sample_of_a_copy_opens() {
-        let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("1d65f555/copied");
+        let sample = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../tests/released")
+            .join("data/server-folders/0.1.3-early-jobs/copied");
         assert!(
             sample.ends_with(COPIED) && Audit::read(sample.parent().expect("a folder")).expect("a file").own.is_copy
         );
@@ -326,7 +328,8 @@ mod tests {
 
     #[test]
     fn the_sample_of_a_difference_opens() {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
+        let folder =
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("data/server-files/0.1.2-early");
         assert_eq!(DIFFERS, "differs");
         assert_eq!(Audit::read(&folder).expect("a file").noted.as_deref(), Some("7"));
     }

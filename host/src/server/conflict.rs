@@ -165,7 +165,9 @@ mod tests {
 
     #[test]
     fn the_sample_opens() {
-        let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("0.1.7/conflict");
+        let sample = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../tests/released")
+            .join("data/server-files/0.1.7-early/conflict");
         assert!(sample.ends_with(CONFLICT));
         assert_eq!(entry_in(&sample).expect("a file"), Some(LogIndex(5)));
     }

@@ -49,7 +49,9 @@ mod tests {
 
     #[test]
     fn the_sample_opens() {
-        let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("0.1.7/lost-data");
+        let sample = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../tests/released")
+            .join("data/server-files/0.1.7-early/lost-data");
         assert_eq!(read(sample.parent().expect("a folder")).expect("a file"), [NodeId(2)].into());
     }
 }

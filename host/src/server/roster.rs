@@ -243,7 +243,8 @@ mod tests {
 
     #[test]
     fn the_sample_of_letters_opens_whole() {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("b97aed48/service");
+        let folder =
+            Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("data/server-folders/0.1.2-early-sum");
         let roster = Roster::read(&folder, &Servers::read(&folder.join(SERVERS)).expect("a list")).expect("letters");
         let memberships = Vec::from_iter(roster.memberships.into_values());
         assert!(

@@ -96,7 +96,7 @@ mod tests {
     #[test]
     fn the_sample_counts_unless_it_is_damaged_or_outdated() {
         let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
-        let sample = std::fs::read(released.join("0.1.7/hash")).expect("a sample");
+        let sample = std::fs::read(released.join("data/server-files/0.1.7-early/hash")).expect("a sample");
         let id = |index, term| EntryId::new(LogIndex(index), Term(term));
         let start = |bytes: &[u8], boot, id| {
             let (folder, mut log) = (Folder::new("evidence"), DurableState::new(Membership::empty()));

@@ -97,7 +97,9 @@ mod tests {
 
     #[test]
     fn the_sample_opens() {
-        let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released").join("0.1.7/last-applied");
+        let sample = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../tests/released")
+            .join("data/server-files/0.1.7-early/last-applied");
         assert_eq!(read(sample.parent().expect("a folder")).expect("a file"), Some(id(54, 1)));
     }
 }

@@ -157,7 +157,7 @@ mod tests {
     #[test]
     fn the_sample_counts_unless_it_is_damaged_or_outdated() {
         let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/released");
-        let sample = std::fs::read(released.join("0.1.7/terms")).expect("a sample");
+        let sample = std::fs::read(released.join("data/server-files/0.1.7-early/terms")).expect("a sample");
         let folder = Folder::new("terms");
         let spans = |bytes: &[u8], snapshot| {
             std::fs::write(folder.join(TERMS), bytes).expect("our folder");

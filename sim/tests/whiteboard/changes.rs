@@ -212,7 +212,8 @@ fn the_lab_keeps_the_changed_quorums_and_counts_by_them() {
 #[test]
 fn a_stored_link_keeps_its_changed_rules() {
     let samples = std::path::Path::new("../tests/released");
-    let link = std::fs::read_to_string(samples.join("0.1.4/changed-rules-link.txt")).expect("the sample");
+    let link =
+        std::fs::read_to_string(samples.join("data/run-links/0.1.4-early-changed-rules.txt")).expect("the sample");
 
     let shared = Shared::from_link(link.trim()).expect("a valid link");
     let mut timeline = Timeline::replay(shared.run).expect("a valid run");

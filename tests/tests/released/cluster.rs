@@ -15,7 +15,7 @@ const DATA: &str = "Grüße 🎉=naïve = “ü”, 雪 after=the snapshot color
 fn a_released_folder_opens_whole() {
     let mut cluster = Cluster::new(&program("cluster"), "released", 1_000);
     fs::remove_dir_all(&cluster.dir).expect("the new files");
-    copy(&sample("cluster"), &cluster.dir);
+    copy(&sample("data/server-folders/0.1.0-cluster"), &cluster.dir);
     for id in [1, 3] {
         cluster.start(id);
     }
@@ -68,7 +68,7 @@ fn a_folder_of_the_second_release_opens_whole() {
     let mut cluster = Cluster::new(&program("cluster"), "released-second", 1_000);
     let unpack = |cluster: &Cluster| {
         fs::remove_dir_all(&cluster.dir).expect("the earlier files");
-        copy(&sample("d300d15e/cluster"), &cluster.dir);
+        copy(&sample("data/server-folders/0.1.1-cluster"), &cluster.dir);
     };
     unpack(&cluster);
     // This release accepts host names.

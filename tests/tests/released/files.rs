@@ -11,7 +11,7 @@ use raftarium_sim::{Record, Shared, share};
 use serde::Deserialize;
 use serde_json::{Value, from_str, json, to_value};
 
-use super::{assert_whole, program, sample, text};
+use super::{assert_whole, program, sample, samples, text};
 
 /// A link, and the run that it opens.
 #[derive(Deserialize)]
@@ -30,27 +30,12 @@ fn scenario(text: &str) -> String {
 
 #[test]
 fn released_files_open_whole_and_play() {
-    for (name, write) in [
-        ("run.json", run as fn(&str) -> String),
-        ("replay.json", run),
-        ("scenario.json", scenario),
-        ("lesson.json", scenario),
-        ("d300d15e/run.json", run),
-        ("d300d15e/replay.json", run),
-        ("d300d15e/scenario.json", scenario),
-        ("d300d15e/lesson.json", scenario),
-        ("d300d15e/exercise.json", scenario),
-        ("202da6da/run.json", run),
-        ("202da6da/replay.json", run),
-        ("202da6da/scenario.json", scenario),
-        ("202da6da/lesson.json", scenario),
-        ("70059bb6/scenario.json", scenario),
-        ("70059bb6/short-scenario.json", scenario),
-        ("70059bb6/lesson.json", scenario),
-        ("2d3de3e0/scenario.json", scenario),
-        ("2d3de3e0/lesson.json", scenario),
-        ("496930bf/scenario.json", scenario),
-    ] {
+    let kinds =
+        [("data/runs/*", run as fn(&str) -> String), ("data/scenarios/*", scenario), ("data/lessons/*", scenario)];
+    let files = kinds.map(|(pattern, write)| samples(pattern).into_iter().map(move |name| (name, write)));
+
+    for (name, write) in files.into_iter().flatten() {
+        let name = name.as_str();
         // A scenario keeps the text of `tell` as that of `say`.
         let mut then: Value = from_str(&text(name).replace("\"tell\":", "\"say\":")).expect(name);
         // Only people read this part of a replay file.
@@ -64,9 +49,8 @@ fn released_files_open_whole_and_play() {
 #[test]
 fn released_links_open_the_same_runs() {
     let links =
-        ["links.json", "d300d15e/links.json", "202da6da/links.json", "2d3de3e0/links.json", "496930bf/links.json"]
-            .map(|name| from_str::<Vec<Link>>(&text(name)).expect(name));
-    for Link { link, opens } in links.into_iter().flatten() {
+        samples("data/run-links/*.json").into_iter().map(|name| from_str::<Vec<Link>>(&text(&name)).expect(&name));
+    for Link { link, opens } in links.flatten() {
         let shared = Shared::from_link(&link).unwrap_or_else(|error| panic!("{link}: {error}"));
         assert_whole(&link, &opens, &from_str(&shared.to_json()).expect("just written"));
     }
@@ -74,7 +58,7 @@ fn released_links_open_the_same_runs() {
 
 #[test]
 fn released_traces_open_with_all_their_events() {
-    for name in ["trace.json", "d300d15e/trace.json", "202da6da/trace.json"] {
+    for name in &samples("data/traces/*") {
         let text = text(name);
         let then: Value = from_str(&text).expect("JSON");
         let records: Vec<Record> = serde_json::from_value(then["records"].clone()).expect("all events are known");
@@ -87,7 +71,7 @@ fn released_traces_open_with_all_their_events() {
 
 #[test]
 fn released_attacks_open_whole_and_their_solutions_work() {
-    for name in ["d300d15e/attacks/03-same-log.json", "d300d15e/attacks/08-lost-answer.json"] {
+    for name in &samples("data/attacks/0.1.1/*") {
         let level = Level::read(&text(name)).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut then: Value = from_str(&text(name)).expect(name);
         // The level keeps these fields only as a run. Without them, the solution would do no damage.
@@ -115,9 +99,9 @@ fn released_attacks_open_whole_and_their_solutions_work() {
 /// A link with `edition=2` has only the name of a level and the moves. `levels.rs` tests the links without an edition.
 #[test]
 fn attacks_of_the_second_edition_play_the_same_runs_and_win() {
-    for file in fs::read_dir(sample("2d3de3e0/attacks")).expect("the samples") {
+    for file in fs::read_dir(sample("data/attacks/0.1.4")).expect("the samples") {
         let name = file.expect("readable").file_name().display().to_string();
-        let released = Level::read(&text(&format!("2d3de3e0/attacks/{name}"))).expect(&name);
+        let released = Level::read(&text(&format!("data/attacks/0.1.4/{name}"))).expect(&name);
         assert_wins_as_released(&name, &released.solution);
     }
 }
@@ -125,7 +109,7 @@ fn attacks_of_the_second_edition_play_the_same_runs_and_win() {
 /// The moves in these links have the times of real clicks. The levels of 0.1.5 play the same runs as the samples of 0.1.4.
 #[test]
 fn released_links_of_won_attacks_play_the_same_runs_and_win() {
-    for attack in from_str::<Vec<Value>>(&text("496930bf/attack-links.json")).expect("JSON") {
+    for attack in from_str::<Vec<Value>>(&text("data/page-links/0.1.5-attacks.json")).expect("JSON") {
         let link = attack["link"].as_str().expect("a link");
         let value = |name| link.split(['#', '&']).find_map(|part| part.strip_prefix(name)).expect(link);
         let moves = value("moves=").parse().expect(link);
@@ -135,7 +119,7 @@ fn released_links_of_won_attacks_play_the_same_runs_and_win() {
 
 /// Asserts that the moves give the same run in today's level as in the level of the second edition, and that they win.
 fn assert_wins_as_released(file: &str, moves: &Moves) {
-    let released = Level::read(&text(&format!("2d3de3e0/attacks/{file}"))).expect(file);
+    let released = Level::read(&text(&format!("data/attacks/0.1.4/{file}"))).expect(file);
     let linked = Level::read(&text(&format!("../../static/attacks/{file}"))).expect(file);
 
     assert_eq!(linked.attacked(moves).expect(file), released.attacked(moves).expect(file), "{file}: {moves}");
@@ -144,10 +128,9 @@ fn assert_wins_as_released(file: &str, moves: &Moves) {
 
 #[test]
 fn released_results_join() {
-    for names in [
-        ["results/simulated.json", "results/real.json"],
-        ["d300d15e/results/simulated.json", "d300d15e/results/real.json"],
-    ] {
+    for folder in samples("data/results/*") {
+        let names = ["simulated", "real"].map(|kind| format!("{folder}/{kind}.json"));
+        let names = names.each_ref().map(String::as_str);
         let output = Command::new(program("raftarium")).args(["join", "--json"]).args(names.map(sample)).output();
         let joined = String::from_utf8(output.expect("the program starts").stdout).expect("text");
         let then = names.map(text).concat();
@@ -161,9 +144,7 @@ fn released_results_join() {
 /// Links to the page name these files.
 #[test]
 fn all_released_lessons_still_have_their_names() {
-    for line in
-        ["names.txt", "d300d15e/names.txt", "70059bb6/names.txt", "496930bf/names.txt"].map(text).concat().lines()
-    {
+    for line in text("interfaces/names.txt").lines() {
         let (kind, name) = line.split_once('=').expect("a kind and a name");
         let path = sample("../..").join(format!("static/{kind}s/{name}.json"));
         assert!(path.is_file(), "the page no longer opens #{line}");
@@ -189,8 +170,8 @@ fn all_released_questions_still_have_their_ids_and_runs() {
         }
     }
 
-    let first = text("2d3de3e0/questions.txt");
-    let later = ["496930bf/questions.txt", "c65c9103/questions.txt"].map(text).concat();
+    let releases = Vec::from_iter(samples("data/question-links/*").iter().map(|name| text(name)));
+    let (first, later) = (&releases[0], releases[1..].concat());
     let first = first.lines().map(|line| REPLACED.iter().find(|(old, _)| *old == line).map_or(line, |(_, new)| new));
 
     for line in first.chain(later.lines()) {
@@ -209,7 +190,7 @@ fn all_released_questions_still_have_their_ids_and_runs() {
 
 #[test]
 fn a_copied_answer_of_the_whiteboard_plays_as_it_did() {
-    let board = whiteboard::read(&text("6c9e3579/whiteboard-answer.txt")).expect("a board");
+    let board = whiteboard::read(&text("data/whiteboards/0.1.3-early.txt")).expect("a board");
     let answer = Whiteboard::new(board).answer();
 
     let log = |server: &ServerAnswer| Vec::from_iter(server.state.log.iter().map(|cell| cell.term.0));

@@ -6,7 +6,7 @@ use super::{program, text};
 
 #[test]
 fn the_programs_accept_all_released_arguments() {
-    let lines = ["commands.txt", "202da6da/commands.txt"].map(text).concat();
+    let lines = text("interfaces/commands.txt");
     // xtask tests its own lines.
     let refused: Vec<_> = lines.lines().filter(|line| !line.starts_with("cargo xtask")).filter_map(refusal).collect();
     assert!(refused.is_empty(), "{}", refused.join("\n"));

@@ -6,6 +6,7 @@ mod flags;
 mod formats;
 mod recordings;
 mod service;
+mod services;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,7 +19,25 @@ pub(crate) fn sample(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("released").join(name)
 }
 
-fn text(name: &str) -> String {
+/// Whether a name fits a pattern, in which a `*` stands for any part of a file's name.
+fn fits(pattern: &str, name: &str) -> bool {
+    let Some((start, end)) = pattern.split_once('*') else { return pattern == name };
+    name.strip_prefix(start).and_then(|rest| rest.strip_suffix(end)).is_some_and(|part| !part.contains('/'))
+}
+
+/// Returns the names of the samples that fit a pattern such as `data/runs/*.json`. There must be at least one.
+pub(crate) fn samples(pattern: &str) -> Vec<String> {
+    let (folder, _) = pattern.rsplit_once('/').expect("a folder and a name");
+    let entries = fs::read_dir(sample(folder)).unwrap_or_else(|error| panic!("{folder}: {error}"));
+    let names = entries.map(|entry| format!("{folder}/{}", entry.expect("readable").file_name().display()));
+
+    let mut names = Vec::from_iter(names.filter(|name| fits(pattern, name)));
+    assert!(!names.is_empty(), "no sample fits {pattern}");
+    names.sort();
+    names
+}
+
+pub(crate) fn text(name: &str) -> String {
     fs::read_to_string(sample(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 

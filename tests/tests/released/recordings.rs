@@ -8,7 +8,7 @@ use raftarium_kit::output;
 use raftarium_observe::check::{Happening, Recording, Scene};
 use serde_json::{Value, from_str, json};
 
-use super::{assert_whole, program, sample, text};
+use super::{assert_whole, program, sample, samples, text};
 
 /// Returns the JSON that `raftarium` prints about a sample.
 fn report(command: &str, name: &str) -> Value {
@@ -25,7 +25,7 @@ fn remove(object: &mut Value, fields: &[&str]) {
 #[test]
 fn released_flight_recordings_open_whole_and_tell_the_same_story() {
     for id in 1..=3 {
-        let file = sample("d300d15e/flight").join(format!("S{id}-000001-000001.flight"));
+        let file = sample("data/flight-recordings/0.1.1").join(format!("S{id}-000001-000001.flight"));
         let recording = raftarium_flight::Recording::open(fs::read(file).expect("a sample").into()).expect("it opens");
         assert_eq!((recording.node().id().0, recording.end()), (id, End::Complete));
         let mut cursor = recording.start();
@@ -33,11 +33,11 @@ fn released_flight_recordings_open_whole_and_tell_the_same_story() {
         assert_eq!(steps.last(), Some(&raftarium_flight::Step::Stopped), "S{id}");
         assert_eq!(format!("{steps:?}").contains("after the snapshot"), id != 3, "S{id}");
     }
-    let mut then: Value = from_str(&text("d300d15e/flight.json")).expect("JSON");
+    let mut then: Value = from_str(&text("data/flight-recordings/0.1.1.json")).expect("JSON");
     remove(&mut then, &["hash", "events", "broken"]);
     then["story"].as_array_mut().expect("a list").iter_mut().for_each(|event| remove(event, &["event"]));
     // `notes` would say if a server decided differently.
-    let now = report("replay", "d300d15e/flight");
+    let now = report("replay", "data/flight-recordings/0.1.1");
     assert_whole("replay", &then, &now);
     // The cluster was healthy. Its logs end with the last entry before the recordings, which is committed.
     assert_eq!(now["broken"], json!([]));
@@ -45,7 +45,7 @@ fn released_flight_recordings_open_whole_and_tell_the_same_story() {
 
 #[test]
 fn released_messages_open_with_every_line() {
-    for name in ["d300d15e/messages/receivers.jsonl", "d300d15e/messages/senders.jsonl"] {
+    for name in ["data/messages/0.1.1-receivers.jsonl", "data/messages/0.1.1-senders.jsonl"] {
         let text = text(name);
         let Recording { tests, notes, .. } = Recording::read(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         assert_eq!((tests.len(), notes), (1, vec![]), "{name}");
@@ -95,10 +95,11 @@ fn line_of(scenes: &[&Scene], names: &[String]) -> Value {
 
 #[test]
 fn released_messages_break_the_same_rule() {
-    for name in ["d300d15e/messages/receivers", "202da6da/messages/exact", "70059bb6/messages/failed-test"] {
-        let mut then: Value = from_str(&text(&format!("{name}.json"))).expect("JSON");
+    // Each report has a recording of the same name.
+    for name in &samples("data/messages/*.json") {
+        let mut then: Value = from_str(&text(name)).expect("JSON");
         remove(&mut then, &["file", "notes", "unchecked"]);
         remove(&mut then["broken"][0], &["story", "harm", "calls"]);
-        assert_whole(name, &then, &report("check", &format!("{name}.jsonl")));
+        assert_whole(name, &then, &report("check", &format!("{name}l")));
     }
 }

@@ -16,7 +16,7 @@ struct Service(Folder);
 impl Service {
     fn new(name: &str) -> Self {
         let folder = Folder::new(name);
-        copy(&sample("d300d15e/service"), &folder);
+        copy(&sample("data/server-folders/0.1.1-locks"), &folder);
         Self(folder)
     }
 
@@ -70,12 +70,12 @@ impl Service {
 
 /// Returns the locks that the released program listed.
 fn released_locks(name: &str) -> Value {
-    from_str::<Value>(&text("d300d15e/service/locks.json")).expect("JSON")[name].take()
+    from_str::<Value>(&text("data/server-folders/0.1.1-locks/locks.json")).expect("JSON")[name].take()
 }
 
 #[test]
 fn a_released_backup_opens_whole() {
-    let backup = sample("d300d15e/service/backup");
+    let backup = sample("data/server-folders/0.1.1-locks/backup");
     let service = Service::new("released-backup");
     fs::copy(backup, service.0.join("monday")).expect("our folder");
     assert_eq!(service.locks_in("monday"), released_locks("backup"));
@@ -86,7 +86,7 @@ fn a_released_backup_opens_whole() {
 fn a_released_folder_of_a_service_opens_whole() {
     let service = Service::new("released-folder");
     assert!(service.say("recover S1").starts_with("S1 keeps all entries up to 9 "));
-    let (line, address) = (text("d300d15e/service/S1/keys/S1.line"), free_address());
+    let (line, address) = (text("data/server-folders/0.1.1-locks/S1/keys/S1.line"), free_address());
     let old_address = line.split(' ').nth(1).expect("an address");
     let cluster = service.read("S1/servers").lines().next().expect("the number of the cluster").to_owned();
     copy(&service.0.join("S1/keys"), &service.0.join("operator/keys"));
@@ -103,9 +103,10 @@ fn a_released_folder_of_a_service_opens_whole() {
 #[test]
 fn released_keys_and_lists_of_servers_open_whole() {
     let service = Service::new("released-lists");
-    let (lines, servers) = (text("d300d15e/service/lines.txt"), text("d300d15e/service/servers.txt"));
+    let (lines, servers) =
+        (text("data/server-folders/0.1.1-locks/lines.txt"), text("data/server-folders/0.1.1-locks/servers.txt"));
     let first: Vec<_> = lines.lines().next().expect("the line of S1").split(' ').collect();
-    copy(&sample("d300d15e/service/S1/keys"), &service.0.join("again/keys"));
+    copy(&sample("data/server-folders/0.1.1-locks/S1/keys"), &service.0.join("again/keys"));
     assert_eq!(service.say(&format!("key again 1 {} {}", first[1], first[3])), first.join(" ") + "\n");
     // The number of the cluster depends on all keys.
     service.say("create again lines.txt");
@@ -135,7 +136,7 @@ fn assert_has_metrics(name: &str, metrics: &str) {
 
 /// Checks the fields of a problem in the status of S1, and the kinds of problems that alerts can select.
 fn assert_reports_a_silent_member(service: &Service) {
-    let then: Value = from_str(&text("2d3de3e0/service/status.json")).expect("JSON");
+    let then: Value = from_str(&text("interfaces/service/problem.json")).expect("JSON");
     let then = &then["problems"][0];
     let now = until("S1 reports the silent member", || {
         let status: Value = from_str(&service.try_say("status 1 --json").ok()?).ok()?;
@@ -143,7 +144,7 @@ fn assert_reports_a_silent_member(service: &Service) {
     });
     assert_whole("problem", &shape(then.clone()), &shape(now));
 
-    let (name, metrics) = ("2d3de3e0/service/metrics.prom", service.say("metrics 1"));
+    let (name, metrics) = ("interfaces/service/problem.prom", service.say("metrics 1"));
     assert_has_metrics(name, &metrics);
     for line in text(name).lines().filter(|line| !line.starts_with('#')) {
         let (series, _) = line.rsplit_once(' ').expect("a series and its value");
@@ -170,13 +171,11 @@ fn a_service_has_all_released_commands() {
     let mut first = service.serve("1 --record shown --autopilot 3600");
     let status = || from_str::<Value>(&service.try_say("status 1 --json").ok()?).ok();
     let status = until("S1 leads", || status().filter(|status| status["role"] == "leader"));
-    for name in ["d300d15e/service/status.json", "202da6da/service/status.json"] {
-        assert_whole(name, &shape(from_str(&text(name)).expect("JSON")), &shape(status.clone()));
-    }
+    let then = from_str(&text("interfaces/service/status.json")).expect("JSON");
+    assert_whole("status", &shape(then), &shape(status));
     assert!(service.say("status 1").contains("S1 leads"));
-    assert_has_metrics("d300d15e/service/status.prom", &service.say("status 1 --prometheus"));
-    assert_has_metrics("202da6da/service/status.prom", &service.say("status 1 --prometheus"));
-    assert_has_metrics("202da6da/service/metrics.prom", &service.say("metrics 1"));
+    assert_has_metrics("interfaces/service/status.prom", &service.say("status 1 --prometheus"));
+    assert_has_metrics("interfaces/service/metrics.prom", &service.say("metrics 1"));
 
     let join = |id: u64, options: &str| {
         service.save("status 1 --servers", "members.txt");
@@ -245,7 +244,7 @@ fn locks_has_all_released_routes() {
     until("the server is ready", || (exchange(http, "GET /ready").code == 200).then_some(()));
 
     let mut token = Value::Null;
-    for then in from_str::<Vec<Exchange>>(&text("202da6da/service/routes.json")).expect("JSON") {
+    for then in from_str::<Vec<Exchange>>(&text("interfaces/service/routes.json")).expect("JSON") {
         let now = exchange(http, &then.request.replace("TOKEN", &token.to_string()));
         let body = now.body.unwrap_or_default();
         token = body.pointer("/Held/token").cloned().unwrap_or(token);

@@ -51,7 +51,7 @@ mod tests {
 
     #[test]
     fn a_link_to_a_program_is_repaired() {
-        let link = include_str!("../../../../tests/released/build-link.txt").trim();
+        let link = include_str!("../../../../tests/released/data/build-links/0.1.2-early.txt").trim();
         let (start, end) = link.split_at(40);
         for changed in [
             format!("{link})."),

@@ -263,7 +263,8 @@ fn a_reload_keeps_the_versions_of_the_whiteboard() {
 
 #[test]
 fn a_released_stop_continues_its_task_at_the_same_step() {
-    let sample: serde_json::Value = serde_json::from_str(&released("496930bf/tasks.json")).expect("a sample");
+    let sample: serde_json::Value =
+        serde_json::from_str(&released("data/saved-tabs/0.1.5-tasks.json")).expect("a sample");
     for entry in sample["entries"].as_array().expect("a list") {
         let text = sample["storage"][format!("raftarium-stop:{}", entry["state"])].as_str().expect("a stop");
         let state = after(Rc::new(saved::read(StopId(1), text).expect("a run")), [PlaybackAction::Frame(0).into()]);

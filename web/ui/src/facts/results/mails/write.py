@@ -11,7 +11,7 @@ from pathlib import Path
 from urllib.parse import quote, urlencode
 
 ROOT = Path(__file__).resolve().parents[6]
-LINK = "https://example.org/raft/" + (ROOT / "tests/released/result-link.txt").read_text().strip()
+LINK = "https://example.org/raft/" + (ROOT / "tests/released/data/result-links/0.1.2-early.txt").read_text().strip()
 
 
 def safe_links(link):

@@ -206,7 +206,7 @@ fn a_stored_comparison_without_aims_gives_both_clusters_the_same_commands() {
 
 #[test]
 fn the_sample_of_a_comparison_keeps_both_runs() {
-    let state = opened(released("0.1.7/comparison-link.txt").trim());
+    let state = opened(released("data/run-links/0.1.7-early-comparison.txt").trim());
 
     let down = sides(&state).map(|side| side.run.view.servers.iter().position(|server| server.role.is_none()));
     assert!(down[0].is_some() && down[1] == Some(0) && down[0] != down[1], "{down:?}");

@@ -105,28 +105,28 @@ mod tests {
 
     #[test]
     fn a_link_of_version_1_keeps_its_notes() {
-        let draft = open(&released("815b3521/whiteboard-notes-link.txt"));
+        let draft = open(&released("data/whiteboard-links/0.1.4-early-notes.txt"));
         assert_eq!(draft.then, "# Now the old leader is gone.\nS1 wins\n# heal\nS1 appends \"hello world\"");
         assert_eq!(draft.read().expect("a board").unread, []);
     }
 
     #[test]
     fn a_link_of_version_2_keeps_its_steps_and_its_unread_lines() {
-        let draft = open(&released("0.1.4/whiteboard-2-link.txt"));
+        let draft = open(&released("data/whiteboard-links/0.1.4-early.txt"));
         assert_eq!(draft.then, "Now the old leader is gone.\nS1 wins\nheal\nS1 appends hello world");
         assert_eq!(open(&draft.to_link().expect("a link")), draft);
     }
 
     #[test]
     fn only_a_link_of_version_3_lets_a_restart_forget_the_vote() {
-        let link = released("0.1.5/whiteboard-3-link.txt");
+        let link = released("data/whiteboard-links/0.1.5-early.txt");
         assert_eq!(open(&link).logs, "3 servers\nwithout saving the vote");
         assert_eq!(open(&link.replace("=3.", "=2.")).logs, "3 servers\nwithout saving the vote before replying");
     }
 
     #[test]
     fn a_link_before_version_4_replicates_with_pipelining() {
-        let link = released("0.1.6/whiteboard-4-link.txt");
+        let link = released("data/whiteboard-links/0.1.6-early.txt");
         assert!(open(&link).then.ends_with("S2 replicates to S1"));
         assert!(open(&link.replace("=4.", "=3.")).then.ends_with("S2 replicates to S1 with pipelining"));
     }

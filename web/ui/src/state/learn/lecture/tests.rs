@@ -356,7 +356,7 @@ fn sample(name: &str) -> Lecture {
 
 #[test]
 fn the_whiteboards_in_a_lecture_of_version_1_keep_their_notes() {
-    let lecture = sample("815b3521/lecture-with-notes.json");
+    let lecture = sample("data/lectures/0.1.4-early-notes.json");
 
     assert_eq!(lecture.check(), Ok(()));
     assert_eq!(lecture.to_json().matches("# Now the old leader is gone.").count(), 2);
@@ -365,7 +365,7 @@ fn the_whiteboards_in_a_lecture_of_version_1_keep_their_notes() {
 
 #[test]
 fn a_lecture_of_version_2_keeps_its_lines_and_refuses_a_picture_with_an_unread_line() {
-    let lecture = sample("0.1.4/lecture-2.json");
+    let lecture = sample("data/lectures/0.1.4-early.json");
 
     assert!(lecture.check().expect_err("an unread line").says.contains("Line 5 was not understood."));
     assert!(!lecture.to_json().contains('#'));
@@ -374,7 +374,7 @@ fn a_lecture_of_version_2_keeps_its_lines_and_refuses_a_picture_with_an_unread_l
 
 #[test]
 fn a_lecture_of_version_2_lets_a_restart_forget_the_vote_only_in_a_board_without_steps() {
-    let saved = sample("0.1.5/lecture-3.json").to_json();
+    let saved = sample("data/lectures/0.1.5-early.json").to_json();
     assert!(saved.starts_with(r#"{"version":3,"#) && saved.contains(r#"saving the vote""#), "{saved}");
 
     let older = saved.replace(r#""version":3"#, r#""version":2"#);
@@ -403,7 +403,7 @@ fn the_main_button_passes_a_question_in_the_course_but_not_in_a_lecture_or_in_th
 
 #[test]
 fn a_lecture_before_version_4_replicates_with_pipelining() {
-    let saved = sample("0.1.6/lecture-4.json").to_json();
+    let saved = sample("data/lectures/0.1.6-early.json").to_json();
     assert!(saved.starts_with(r#"{"version":4,"#) && !saved.contains("pipelining"), "{saved}");
 
     let older = Lecture::read(&saved.replace(r#""version":4"#, r#""version":3"#)).expect("a lecture");

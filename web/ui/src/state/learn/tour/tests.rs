@@ -224,9 +224,9 @@ fn a_link_keeps_its_screen_and_its_language() {
 
 #[test]
 fn each_released_link_and_saved_place_opens_its_screen_or_the_nearest_one() {
-    assert_eq!(open_released_screens("2d3de3e0/tour.json"), 57);
-    assert_eq!(open_released_screens("496930bf/tour.json"), 48);
-    assert_eq!(open_released_screens("c65c9103/tour.json"), 50);
+    assert_eq!(open_released_screens("data/tour-links/0.1.4.json"), 57);
+    assert_eq!(open_released_screens("data/tour-links/0.1.5.json"), 48);
+    assert_eq!(open_released_screens("data/tour-links/0.1.6.json"), 50);
 }
 
 /// Opens each link and each saved place of a sample. Returns the number of places.
@@ -255,7 +255,7 @@ fn open_released_screens(sample: &str) -> usize {
 
 #[test]
 fn each_named_place_opens_its_screen_or_its_station() {
-    let places: Value = serde_json::from_str(&released("0.1.7/places.json")).expect("JSON");
+    let places: Value = serde_json::from_str(&released("data/saved-state/0.1.7-early-places.json")).expect("JSON");
     for place in places.as_array().expect("a list") {
         let text = |field: &str| place[field].as_str().expect("a text");
         let mut state = State::clone(&fixture::start());
@@ -274,9 +274,9 @@ fn each_named_place_opens_its_screen_or_its_station() {
 #[test]
 fn a_translation_of_a_released_tour_shows_english_where_it_has_no_text() {
     for (sample, missing) in [
-        ("2d3de3e0/tour-language.json", Some("race")),
-        ("496930bf/tour-language.json", Some("tie")),
-        ("c65c9103/tour-language.json", None),
+        ("data/tour-languages/0.1.4.json", Some("race")),
+        ("data/tour-languages/0.1.5.json", Some("tie")),
+        ("data/tour-languages/0.1.6.json", None),
     ] {
         let languages = [tour_file("en"), released(sample)];
         let taught = open(&tour_file(PLAN), &tour_file(LESSON), &languages, &Wanted::tour()).expect("a tour");
