@@ -1,12 +1,11 @@
 //! Each stored format has a sample, and a test that opens it in CI.
 //!
-//! `docs/formats.md` names a sample for each format, and `tests/released/README.md` names the tests of each sample.
+//! `docs/formats.md` names a sample for each format, and `tests/released/README.md` names the tests of each format's
+//! folder. A test opens a sample if it has its name, or a pattern that fits it, as a string.
 
 use std::collections::BTreeMap;
-use std::fs;
-use std::path::PathBuf;
 
-use super::{sample, text};
+use super::{fits, sample, samples, text};
 
 const MANUAL: &str = "../../docs/formats.md";
 
@@ -34,25 +33,14 @@ fn names(cell: &str) -> Vec<&str> {
     names
 }
 
-/// Returns the samples with this name, from the top folder and from the folders directly in it.
-fn samples_called(name: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(sample("")).expect("the folder of the samples");
-    let in_folders = entries.map(|entry| entry.expect("readable").path().join(name));
-    in_folders.chain([sample(name)]).filter(|path| path.exists()).collect()
-}
-
 #[test]
-fn each_stored_format_has_a_listed_sample() {
-    let (manual, readme) = (text(MANUAL), text("README.md"));
+fn each_stored_format_has_a_sample() {
+    let manual = text(MANUAL);
     let formats = table(&manual, "data");
     assert!(formats.len() >= 43, "docs/formats.md has lost formats");
 
-    let rows = table(&readme, "samples");
-    let listed: Vec<_> = rows.iter().flat_map(|row| names(row["samples"])).map(sample).collect();
     for name in formats.iter().flat_map(|format| names(format["sample"])) {
-        // The README can list a whole folder, such as `cluster` for `cluster/keys`.
-        let is_listed = samples_called(name).iter().any(|path| listed.iter().any(|entry| path.starts_with(entry)));
-        assert!(is_listed, "the sample {name} is missing, or tests/released/README.md does not list it");
+        assert!(sample("data").join(name).exists(), "the sample {name} is missing");
     }
 }
 
@@ -63,31 +51,47 @@ fn runs_in_ci(test: &str) -> bool {
     }
 
     let (folder, file) = test.rsplit_once('/').expect("a folder and a file");
-    let list = text(&format!("../{folder}/quick.txt"));
+    let list = text(&format!("../../{folder}/quick.txt"));
     list.lines().filter_map(|line| line.split('#').next()).any(|name| name.trim() == file)
 }
 
 #[test]
-fn a_test_in_ci_opens_each_listed_sample() {
-    for row in table(&text("README.md"), "samples") {
-        let in_ci = names(row["opened by"]).into_iter().filter(|test| runs_in_ci(test));
-        let tests: String = in_ci.map(|test| text(&format!("../{test}"))).collect();
-        assert!(!tests.is_empty(), "add {} to its folder's quick.txt, so that CI runs it", row["opened by"]);
-
-        for name in names(row["samples"]) {
-            assert!(sample(name).exists(), "the sample {name} is missing");
-            assert!(tests.contains(&format!("\"{name}")), "{} does not open {name} in CI", row["opened by"]);
+fn ci_runs_each_listed_test() {
+    for row in table(&text("README.md"), "folder") {
+        for test in names(row["opened by"]) {
+            assert!(sample("../..").join(test).is_file(), "{test} is missing");
+            assert!(runs_in_ci(test), "add {test} to its folder's quick.txt, so that CI runs it");
         }
     }
 }
 
+/// Returns the files of a sample that no pattern fits. A pattern that fits a folder opens all of it.
+fn unopened(name: &str, patterns: &[&str]) -> Vec<String> {
+    // The Rust files are the programs that made the samples.
+    if name.ends_with(".rs") || patterns.iter().any(|pattern| fits(pattern, name)) {
+        Vec::new()
+    } else if sample(name).is_dir() {
+        samples(&format!("{name}/*")).iter().flat_map(|part| unopened(part, patterns)).collect()
+    } else {
+        vec![name.to_owned()]
+    }
+}
+
 #[test]
-fn ci_runs_the_tests_of_each_interface() {
-    for row in table(&text("README.md"), "interface") {
-        for test in names(row["test"]) {
-            assert!(sample("..").join(test).is_file(), "{test} is missing");
-            assert!(runs_in_ci(test), "add {test} to its folder's quick.txt, so that CI runs it");
-        }
+fn a_listed_test_opens_each_sample() {
+    let readme = text("README.md");
+    let rows = table(&readme, "folder");
+
+    for folder in samples("data/*") {
+        let row = rows.iter().find(|row| names(row["folder"])[0] == folder);
+        let row = row.unwrap_or_else(|| panic!("tests/released/README.md does not list {folder}"));
+
+        let code: String = names(row["opened by"]).iter().map(|test| text(&format!("../../{test}"))).collect();
+        let strings = code.split('"').map(|string| string.rsplit_once("released/").map_or(string, |(_, name)| name));
+        let patterns = Vec::from_iter(strings.filter(|string| string.starts_with(&format!("{folder}/"))));
+
+        let unopened = unopened(&folder, &patterns);
+        assert!(unopened.is_empty(), "{unopened:?} must be opened by {}", row["opened by"]);
     }
 }
 
