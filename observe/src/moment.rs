@@ -5,6 +5,9 @@ mod span;
 
 use std::fmt;
 
+use jiff::Timestamp;
+use jiff::civil::{self, Date};
+use jiff::tz::Offset;
 use serde::{Deserialize, Serialize};
 
 pub use self::duration::Duration;
@@ -18,6 +21,11 @@ pub struct Moment(pub i64);
 /// The microseconds of a second, and of a day.
 const MICROS: i64 = 1_000_000;
 const DAY: i64 = 86_400 * MICROS;
+/// The calendar repeats after this many years and days. Only the first cycle goes through `jiff`, whose years end at 9999,
+/// so every [`Moment`] has a date.
+const CYCLE_YEARS: i64 = 400;
+const CYCLE_DAYS: i64 = 146_097;
+const EPOCH: Date = civil::date(1970, 1, 1);
 /// Some logs have no year. Their times are in this one, which has a 29 February.
 pub(crate) const NO_YEAR: i64 = 2000;
 
@@ -52,14 +60,12 @@ impl Moment {
         self == self.whole_second()
     }
 
-    /// Returns the time with this date.
+    /// Returns the time with this date. A day or a second beyond the end of its month or minute counts on into the next one.
+    /// So a leap second has a time, and so has 29 February in a year that was only guessed.
     pub(crate) fn new(year: i64, month: i64, day: i64, seconds: i64, micros: i64) -> Self {
-        // Years begin in March, so that a leap day is the last one (Howard Hinnant's `days_from_civil`).
-        let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-        let era = year.div_euclid(400);
-        let year_of_era = year.rem_euclid(400);
-        let day_of_year = (153 * month + 2) / 5 + day - 1;
-        let days = era * 146_097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year - 719_468;
+        let first = Date::new(year.rem_euclid(CYCLE_YEARS) as i16, month as i8, 1).unwrap_or(EPOCH);
+        let days = year.div_euclid(CYCLE_YEARS) * CYCLE_DAYS + day - 1;
+        let seconds = first.duration_since(EPOCH).as_secs() + seconds;
         Self((days * 86_400 + seconds) * MICROS + micros)
     }
 
@@ -73,15 +79,10 @@ impl Moment {
 
     /// Returns year, month and day.
     pub(crate) fn date(self) -> (i64, i64, i64) {
-        let days = self.0.div_euclid(DAY) + 719_468;
-        let era = days.div_euclid(146_097);
-        let day_of_era = days.rem_euclid(146_097);
-        let year_of_era = (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-        let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-        let month = (5 * day_of_year + 2) / 153;
-        let day = day_of_year - (153 * month + 2) / 5 + 1;
-        let year = era * 400 + year_of_era + i64::from(month >= 10);
-        (year, if month < 10 { month + 3 } else { month - 9 }, day)
+        let days = self.0.div_euclid(DAY);
+        let midnight = Timestamp::from_second(days.rem_euclid(CYCLE_DAYS) * 86_400).unwrap_or_default();
+        let date = Offset::UTC.to_datetime(midnight);
+        (days.div_euclid(CYCLE_DAYS) * CYCLE_YEARS + i64::from(date.year()), date.month().into(), date.day().into())
     }
 
     /// Returns the time of day: `19:18:06.113`.
@@ -245,10 +246,22 @@ mod tests {
     }
 
     #[test]
-    fn dates_survive_both_ways() {
-        for (year, month, day) in [(1970, 1, 1), (2000, 2, 29), (2024, 12, 31), (2100, 3, 1), (2025, 3, 11)] {
-            assert_eq!(Moment::new(year, month, day, 86_399, 999_999).date(), (year, month, day));
+    fn odd_dates_count_on() {
+        for (text, at) in [
+            ("2025-02-31 00:00:00", "2025-03-03T00:00:00.000000"),
+            ("2100-02-29 00:00:00", "2100-03-01T00:00:00.000000"),
+            ("2016-12-31 23:59:60.5", "2017-01-01T00:00:00.500000"),
+            ("0000-01-01 00:00:00", "0000-01-01T00:00:00.000000"),
+            ("9999-12-31 23:59:60", "10000-01-01T00:00:00.000000"),
+        ] {
+            assert_eq!(stamp(text).expect(text).0.at.to_string(), at);
         }
-        assert_eq!(Moment::new(1970, 1, 1, 0, 0), Moment(0));
+        assert_eq!(Moment::new(1970, 1, 1, 0, 0), Moment::ZERO);
+    }
+
+    #[test]
+    fn every_moment_has_a_date() {
+        let dates = [i64::MIN, -1, i64::MAX].map(|micros| Moment(micros).date());
+        assert_eq!(dates, [(-290_308, 12, 21), (1969, 12, 31), (294_247, 1, 10)]);
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use jiff::Timestamp;
 use raftarium_sim::core::{Event, Instant, NodeId, StepDownReason};
 use raftarium_sim::story::{self, count, list, seconds};
 use raftarium_sim::{Record, Replay, Timeline, TraceEvent, Violation};
@@ -148,19 +149,10 @@ const fn is_notable(record: &Record) -> bool {
 
 /// Formats a time since 1970: `2026-12-21 22:51:02 UTC`.
 fn date(at: Instant) -> String {
-    let seconds = at.as_micros() / 1_000_000;
-    // Years begin in March here, so that the leap day is the last one. See "chrono-compatible low-level date algorithms" by
-    // Howard Hinnant.
-    let days = seconds / 86_400 + 719_468;
-    let (era, day) = (days / 146_097, days % 146_097);
-    let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
-    let day = day - (365 * year + year / 4 - year / 100);
-    let month = (5 * day + 2) / 153;
-    let day = day - (153 * month + 2) / 5 + 1;
-    let month = if month < 10 { month + 3 } else { month - 9 };
-    let year = year + era * 400 + u64::from(month <= 2);
-    let (hour, minute, second) = (seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60);
-    format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02} UTC")
+    match Timestamp::from_second((at.as_micros() / 1_000_000).cast_signed()) {
+        Ok(time) => time.strftime("%F %T UTC").to_string(),
+        Err(_) => "a time after the year 9999".to_owned(),
+    }
 }
 
 #[cfg(test)]
