@@ -1,12 +1,12 @@
 //! Runs a cluster through the workload, and reports the result on one line.
 #![allow(clippy::disallowed_types, reason = "a race is measured in wall time")]
 
-use std::env;
 use std::fmt;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
+use clap::Parser;
 
 use crate::allocations::allocations;
 use crate::workload::{Applied, COMPACT_EVERY, Cell, Cluster, payloads};
@@ -120,16 +120,27 @@ impl fmt::Display for Report {
     }
 }
 
+/// Measures the throughput of a Raft
+#[derive(Parser)]
+struct Options {
+    /// The number of servers
+    nodes: u64,
+    /// The size of a command
+    bytes: usize,
+    /// The number of commands in flight
+    window: u64,
+    /// The length of the measurement, in milliseconds
+    millis: u64,
+    /// With `follower`, the clients ask a follower. With `best`, raft-rs gets its fastest settings
+    #[arg(value_parser = ["follower", "best"])]
+    variants: Vec<String>,
+}
+
 /// The main function of a runner: `RUNNER NODES BYTES WINDOW MILLISECONDS` prints one [`Report`]. With the word
 /// `follower` after these numbers, the clients ask a follower.
 pub fn main<C: Cluster>() -> ExitCode {
-    let numbers: Vec<u64> = env::args().skip(1).take(4).map_while(|word| word.parse().ok()).collect();
-    let &[nodes, bytes, window, millis] = &numbers[..] else {
-        eprintln!("usage: NODES BYTES WINDOW MILLISECONDS (four numbers)");
-        return ExitCode::from(2);
-    };
-    let bytes = usize::try_from(bytes).unwrap_or(usize::MAX);
-    let on_follower = env::args().any(|word| word == "follower");
+    let Options { nodes, bytes, window, millis, variants } = Options::parse();
+    let on_follower = variants.iter().any(|variant| variant == "follower");
     let mut run = Run::<C>::warmed_up(Cell { nodes, bytes, window, on_follower });
     let report = run.measure(Duration::from_millis(millis));
     match run.check() {

@@ -4,13 +4,14 @@
 // With `--small`, Zopfli writes the gzip. It needs seconds instead of a moment, and saves about 5 %.
 
 import { readFileSync, writeFileSync } from "node:fs";
+import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 
 import { gzipAsync } from "@gfx/zopfli";
 
-const [wasm = "", script = "", option] = process.argv.slice(2);
+const { values: options, positionals } = parseArgs({ options: { small: { type: "boolean" } }, allowPositionals: true });
+const [wasm = "", script = ""] = positionals;
 const bytes = readFileSync(wasm);
-const packed =
-  option === "--small" ? await gzipAsync(bytes, { numiterations: 5, blocksplittingmax: 0 }) : gzipSync(bytes);
+const packed = options.small ? await gzipAsync(bytes, { numiterations: 5, blocksplittingmax: 0 }) : gzipSync(bytes);
 
 writeFileSync(script, `export const wasm = "${Buffer.from(packed).toString("base64")}";\n`);

@@ -9,9 +9,10 @@ use std::net::{TcpListener, TcpStream};
 use std::sync::mpsc::{self, Receiver, Sender};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
-use std::{env, process, thread};
+use std::{process, thread};
 
 use bytes::Bytes;
+use clap::Parser;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::sync::oneshot;
 
@@ -27,22 +28,31 @@ struct Leader {
 
 type Shared = Arc<Mutex<Leader>>;
 
-/// Arguments: the data folder, the position of this server, then "address for servers,address for clients" for each server.
+/// Runs one server of the benchmark
+#[derive(Parser)]
+struct Options {
+    /// The data folder
+    folder: String,
+    /// The position of this server, from 0
+    position: usize,
+    /// "address for servers,address for clients" for each server
+    servers: Vec<String>,
+}
+
 fn main() -> Result<(), Box<dyn Error>> {
-    let arguments: Vec<_> = env::args().skip(1).collect();
-    let [folder, position, servers @ ..] = &arguments[..] else { return Err("arguments are missing".into()) };
+    let Options { folder, position, servers } = Options::parse();
     let servers: Vec<_> = servers.iter().filter_map(|server| server.split_once(',')).collect();
     // The benchmark holds the other end of stdin, so no server survives it.
     thread::spawn(|| {
         let _ = io::stdin().read_to_end(&mut Vec::new());
         process::exit(0);
     });
-    fs::create_dir_all(folder)?;
+    fs::create_dir_all(&folder)?;
     // A sync is fastest if the write replaces earlier bytes.
     let mut log = File::create(format!("{folder}/log"))?;
     (0..512).try_for_each(|_| log.write_all(&[0; 64 << 10]))?;
     log.sync_all().and_then(|()| log.rewind())?;
-    match position.parse::<usize>()? {
+    match position {
         0 => Ok(lead(log, &servers)?),
         position => Ok(follow(&log, TcpListener::bind(servers[position].0)?.accept()?.0)?),
     }

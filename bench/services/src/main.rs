@@ -5,20 +5,25 @@ use std::io;
 use std::process::ExitCode;
 use std::time::Duration;
 
+use clap::Parser;
 use raftarium_bench_services::{Cluster, Load, System, run};
 
+/// Measures a cluster of real servers
+#[derive(Parser)]
+struct Options {
+    /// ours, openraft, hashicorp or bare
+    #[arg(value_parser = |name: &str| System::named(name).ok_or("unknown system"))]
+    system: System,
+    /// The length of each measurement, in milliseconds
+    millis: u64,
+    /// The numbers of clients, such as 16 for writers and 16r for readers
+    #[arg(value_parser = |name: &str| Load::named(name).ok_or("no number of clients"))]
+    clients: Vec<Load>,
+}
+
 fn main() -> ExitCode {
-    let arguments: Vec<_> = std::env::args().skip(1).collect();
-    let parsed = || {
-        let [system, millis, clients @ ..] = &arguments[..] else { return None };
-        let clients: Vec<_> = clients.iter().map(|name| Load::named(name)).collect::<Option<_>>()?;
-        Some((System::named(system)?, Duration::from_millis(millis.parse().ok()?), clients))
-    };
-    let Some((system, time, clients)) = parsed() else {
-        eprintln!("usage: race-services ours|openraft|hashicorp|bare MILLISECONDS CLIENTS…");
-        return ExitCode::from(2);
-    };
-    match measure(system, time, &clients) {
+    let Options { system, millis, clients } = Options::parse();
+    match measure(system, Duration::from_millis(millis), &clients) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("race-services: {}: {error}", system.name());
