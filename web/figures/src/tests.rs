@@ -64,6 +64,6 @@ fn commands_and_notes_stay_text() {
     let board = ["3 servers", "S1 wins", "S1 appends x=<b>   # <i> & \"more\""];
     let html = draw(&board, &json!([]));
 
-    assert!(html.contains("x=&lt;b") && html.contains("&lt;i> &amp; &quot;more&quot;"), "{html}");
+    assert!(html.contains("x=&lt;b") && html.contains("&lt;i&gt; &amp; &quot;more&quot;"), "{html}");
     assert!(!html.contains("x=<b") && !html.contains("<i>"), "{html}");
 }

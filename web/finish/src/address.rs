@@ -6,7 +6,9 @@
 use std::path::Path;
 use std::{env, io};
 
-use crate::files::{escape_html, replace_in};
+use html_escape::encode_double_quoted_attribute as escape_html;
+
+use crate::files::replace_in;
 
 /// Returns the public address with a final slash, or an empty text if there is none.
 pub(crate) fn public_address() -> io::Result<String> {

@@ -23,11 +23,6 @@ pub(crate) fn copy_folder(source: &Path, target: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Returns `text` for an element or a quoted attribute.
-pub(crate) fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
-}
-
 /// Returns the text of a file in the repository's folder `static`.
 pub(crate) fn source(file: &str) -> io::Result<String> {
     let path = repository().join("static").join(file);

@@ -7,9 +7,10 @@
 use std::path::Path;
 use std::{fs, io};
 
+use html_escape::encode_double_quoted_attribute as escape_html;
 use serde_json::Value;
 
-use crate::files::{escape_html, files, read_json, replace_in, source};
+use crate::files::{files, read_json, replace_in, source};
 
 const TEMPLATE: &str = "preview.html";
 /// The word in `static/index.html` that stands for the full address of its picture.
@@ -50,7 +51,7 @@ pub(crate) fn add_previews(folder: &Path, address: &str) -> io::Result<()> {
 }
 
 fn complete_main_page(folder: &Path, address: &str) -> io::Result<()> {
-    let picture = escape_html(&format!("{address}{PICTURE_OF_TOUR}"));
+    let picture = escape_html(&format!("{address}{PICTURE_OF_TOUR}")).into_owned();
     replace_in(&folder.join("index.html"), PICTURE_OF_MAIN_PAGE, &picture)
 }
 
@@ -112,7 +113,7 @@ mod tests {
         write_for_attacks(folder.path(), ADDRESS).expect("written");
 
         let page = fs::read_to_string(folder.path().join("07-a.html")).expect("a page");
-        assert!(page.contains("&lt;b>&quot;Who&quot;") && !page.contains("<b>"), "{page}");
+        assert!(page.contains("&lt;b&gt;&quot;Who&quot;") && !page.contains("<b>"), "{page}");
         assert!(page.contains("https://example.org/raft/attacks/preview.png"), "{page}");
         assert!(page.contains("#attack=07-a"), "{page}");
     }

@@ -7,7 +7,7 @@ use std::{fs, io};
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
-use crate::files::{escape_html, files, repository, source};
+use crate::files::{files, repository, source};
 
 const FOLDER: &str = "code";
 /// The start of the guide's links to the page of `cargo xtask serve`, and of its links to the core.
@@ -83,7 +83,8 @@ fn listing(source: &str) -> String {
     let mut anchors = Vec::new();
     let mut listing = String::new();
     for line in source.lines() {
-        let text = escape_html(line);
+        // Code has many quotes and arrows, which need no escape outside of attributes.
+        let text = html_escape::encode_text_minimal(line);
         let tag = if line.trim_start().starts_with("//") { "i" } else { "span" };
         let mut anchor = String::new();
         if let Some(name) = defined_name(line).filter(|name| !anchors.contains(name)) {

@@ -248,7 +248,7 @@ impl Chart {
 /// Escapes a text for SVG or HTML, also inside of double quotes.
 #[must_use]
 pub fn escape(text: &str) -> String {
-    printable(text).replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+    html_escape::encode_double_quoted_attribute(&printable(text)).into_owned()
 }
 
 /// Replaces the characters that XML forbids.

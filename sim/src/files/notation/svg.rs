@@ -282,8 +282,7 @@ fn rectangle(svg: &mut String, Area { x, y, width, height }: Area, colour: &str,
 /// Draws a line of text. `attributes` is empty or begins with a space.
 pub(super) fn text(svg: &mut String, x: usize, y: usize, attributes: &str, words: &str) {
     if !words.is_empty() {
-        // XML forbids `]]>` in a text.
-        let words = escape(words).replace('>', "&gt;");
+        let words = escape(words);
         _ = write!(svg, r#"<text x="{x}" y="{y}"{attributes}>{words}</text>"#);
     }
 }

@@ -9,10 +9,11 @@ use std::fmt::Write;
 use std::path::Path;
 use std::{fs, io};
 
+use html_escape::encode_double_quoted_attribute as escape_html;
 use serde_json::{Map, Value, json};
 
 use self::pages::Site;
-use crate::files::{escape_html, files, repository, source};
+use crate::files::{files, repository, source};
 
 const FOLDER: &str = "questions";
 /// The figures of the answers, as HTML. `web/figures` draws them, because that takes the simulator.

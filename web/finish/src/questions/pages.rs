@@ -5,11 +5,11 @@
 
 use std::fmt::Write;
 
+use html_escape::encode_double_quoted_attribute as escape_html;
 use serde_json::Value;
 
 use super::citation::{DISSERTATION, PAPER, with_links};
 use super::{FOLDER, PREVIEW, items};
-use crate::files::escape_html;
 
 const TITLE: &str = "Questions about Raft";
 const INTRODUCTION: &str = "Short answers to what people ask about the Raft consensus algorithm. Each answer names its \
@@ -87,7 +87,7 @@ impl Site<'_> {
         // Among the results of a search engine, "What is a no-op?" needs its subject.
         let title = if heading.contains("Raft") { (*heading).to_owned() } else { format!("Raft – {heading}") };
         let address = escape_html(self.address);
-        let canonical = match address.as_str() {
+        let canonical = match &*address {
             "" => String::new(),
             address => format!(r#"<link rel="canonical" href="{address}{FOLDER}/{file}">"#),
         };
@@ -165,5 +165,5 @@ fn link(entry: &Value) -> String {
 }
 
 fn text(value: &Value) -> String {
-    escape_html(value.as_str().unwrap_or_default())
+    escape_html(value.as_str().unwrap_or_default()).into_owned()
 }

@@ -22,7 +22,7 @@ fn published(address: &str, file: &str) -> Option<String> {
 fn texts_stay_text() {
     for file in ["questions/index.html", "questions/one.html"] {
         let page = published("", file).expect("a page");
-        assert!(page.contains("&lt;b>&quot;A&quot; &amp; B"), "{page}");
+        assert!(page.contains("&lt;b&gt;&quot;A&quot; &amp; B"), "{page}");
         assert!(!page.contains("<b>") && !page.contains("\"A\""), "{page}");
     }
 }

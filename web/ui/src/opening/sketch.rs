@@ -5,6 +5,7 @@
 use std::cell::{Cell, RefCell};
 use std::f64::consts::TAU;
 
+use raftarium_sim::chart::escape;
 use raftarium_sim::core::Instant;
 
 use crate::picture::ring::brush::{Brush, CLEAR, Ink, Pose};
@@ -88,7 +89,7 @@ impl<'a> Brush<'a> for Sketch<'a> {
     }
 
     fn text(&self, pose: &Pose, text: &str, colour: &str, y: f64) {
-        let text = text.replace('&', "&amp;").replace('<', "&lt;");
+        let text = escape(text);
         self.posed(pose, &format!(r#"<text y="{y}" class="solid {colour}">{text}</text>"#));
     }
 }
