@@ -7,20 +7,21 @@ use raftarium_kit::Folder;
 
 use crate::program::{raftarium, raftarium_with, sample};
 
+/// Returns a text in UTF-16, little endian and big endian.
+fn utf16(text: &str) -> [Vec<u8>; 2] {
+    [u16::to_le_bytes, u16::to_be_bytes].map(|bytes| text.encode_utf16().flat_map(bytes).collect())
+}
+
 /// Returns a text in every form in which programs save it.
 pub(crate) fn forms(text: &str) -> Vec<(&'static str, Vec<u8>)> {
-    let units = |mark: &str| format!("{mark}{text}").encode_utf16().collect::<Vec<u16>>();
-    let little = |mark| units(mark).into_iter().flat_map(u16::to_le_bytes).collect();
-    let big = |mark| units(mark).into_iter().flat_map(u16::to_be_bytes).collect();
+    let [little, big] = utf16(&format!("\u{feff}{text}"));
     let mut zip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::default());
     zip.write_all(text.as_bytes()).expect("memory");
     vec![
         ("plain", text.into()),
         ("mark", format!("\u{feff}{text}").into()),
-        ("utf-16-le", little("\u{feff}")),
-        ("utf-16-be", big("\u{feff}")),
-        ("utf-16-le-without-mark", little("")),
-        ("utf-16-be-without-mark", big("")),
+        ("utf-16-le", little),
+        ("utf-16-be", big),
         ("windows-lines", text.replace('\n', "\r\n").into()),
         ("blank-lines", format!("\n{text}\n\n \r\n").into()),
         ("gzip", zip.finish().expect("memory")),
@@ -73,6 +74,20 @@ fn other_files_are_refused_with_the_cause() {
             let output = raftarium(&folder, &[command, name]);
             assert_eq!((output.code, &*output.stdout), (Some(3), ""), "{command} {name}");
             assert!(output.stderr.contains(reason), "{command} {name}: {}", output.stderr);
+        }
+    }
+}
+
+#[test]
+fn utf_16_without_a_mark_is_refused_with_the_cause() {
+    let folder = Folder::new("no-mark");
+    for bytes in utf16("{\"rpc\": \"gewählt\"}\n") {
+        fs::write(folder.join("a.txt"), bytes).expect("our folder");
+        for command in ["run", "join", "ask", "advise", "check", "explain"] {
+            let output = raftarium(&folder, &[command, "a.txt"]);
+            let reason = "a.txt: the text is in UTF-16 without a byte-order mark. Save it as UTF-8.";
+            assert_eq!((output.code, &*output.stdout), (Some(3), ""), "{command}");
+            assert!(output.stderr.contains(reason), "{command}: {}", output.stderr);
         }
     }
 }

@@ -1,8 +1,11 @@
-//! Windows PowerShell saves the output of programs as UTF-16.
+//! Decodes text by its byte-order mark. Windows PowerShell and Notepad save UTF-16 with such a mark. All other text is UTF-8.
+//!
+//! The standard library does the decoding, because this crate is part of downloads: a decoder of `encoding_rs` brings the
+//! tables of all legacy encodings. It also can't be cloned, as a [`Log`](crate::Log) can.
 
 use std::string::FromUtf8Error;
 
-/// Returns the text of a whole file in UTF-8 or UTF-16, without a byte-order mark.
+/// Returns the text of a whole file, without its byte-order mark. The file is in UTF-8, or in UTF-16 with that mark.
 ///
 /// ```
 /// let saved = b"\xff\xfe{\0}\0";
@@ -12,52 +15,61 @@ use std::string::FromUtf8Error;
 ///
 /// # Errors
 ///
-/// If the file has another encoding. The error contains the place of the first unknown character.
+/// If a file without the mark of UTF-16 is no valid UTF-8. The error contains the place of the first unknown character.
 pub fn decode(bytes: Vec<u8>) -> Result<String, FromUtf8Error> {
-    let text = String::from_utf8(Encoding::default().decode(&bytes).unwrap_or(bytes))?;
+    let text = match Utf16::by_mark(&bytes) {
+        Some(mut utf16) => utf16.decode(&bytes),
+        None => String::from_utf8(bytes)?,
+    };
     Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
 }
 
-/// Converts UTF-16 to UTF-8. The first bytes tell the encoding.
-#[derive(Clone, Debug, Default)]
-pub(crate) enum Encoding {
-    /// The first bytes decide.
-    #[default]
-    Unknown,
-    Utf8,
-    /// The text, with the bytes of an unfinished character.
-    Utf16 {
-        is_big: bool,
-        rest: Vec<u8>,
-    },
+/// The refusal of a text in UTF-16 that doesn't tell its encoding.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("the text is in UTF-16 without a byte-order mark. Save it as UTF-8")]
+pub struct MissingMark;
+
+/// Names the cause for a file that would otherwise be read as nonsense. `start` has its first bytes.
+///
+/// # Errors
+///
+/// If every second byte at the start is zero. The zeros that a crash leaves in a log, and those of binary files, come in runs.
+pub fn require_mark(start: &[u8]) -> Result<(), MissingMark> {
+    let has_run = || start.as_chunks().0.iter().take(256).any(|pair| *pair == [0, 0]);
+    match start {
+        [_, 0, _, 0, ..] | [0, _, 0, _, ..] if !has_run() => Err(MissingMark),
+        _ => Ok(()),
+    }
 }
 
-impl Encoding {
-    /// Returns the next bytes as UTF-8. `None` if they are UTF-8 already.
-    pub(crate) fn decode(&mut self, bytes: &[u8]) -> Option<Vec<u8>> {
-        if let Self::Unknown = self {
-            *self = match bytes {
-                [] => return None,
-                [0xff, 0xfe, ..] => Self::Utf16 { is_big: false, rest: Vec::new() },
-                [0xfe, 0xff, ..] => Self::Utf16 { is_big: true, rest: Vec::new() },
-                // Some programs leave out the mark. Then the first characters are from ASCII, and only half of the bytes
-                // are zero.
-                [1..=u8::MAX, 0, 1..=u8::MAX, 0, ..] => Self::Utf16 { is_big: false, rest: Vec::new() },
-                [0, 1..=u8::MAX, 0, 1..=u8::MAX, ..] => Self::Utf16 { is_big: true, rest: Vec::new() },
-                _ => Self::Utf8,
-            };
-        }
-        let Self::Utf16 { is_big, rest } = self else { return None };
-        rest.extend_from_slice(bytes);
-        let unit = if *is_big { u16::from_be_bytes } else { u16::from_le_bytes };
-        let (pairs, _) = rest.as_chunks();
-        let mut units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-        // A character can have two units.
-        if units.last().is_some_and(|last| (0xd800..0xdc00).contains(last)) {
-            units.pop();
-        }
-        rest.drain(..units.len() * 2);
-        Some(String::from_utf16_lossy(&units).into_bytes())
+/// A text in UTF-16 that arrives in pieces.
+#[derive(Clone, Debug)]
+pub(crate) struct Utf16 {
+    unit: fn([u8; 2]) -> u16,
+    /// The bytes of an unfinished character.
+    rest: Vec<u8>,
+}
+
+impl Utf16 {
+    /// Returns `None` unless `start` has the mark of UTF-16.
+    pub(crate) fn by_mark(start: &[u8]) -> Option<Self> {
+        let unit = match start {
+            [0xff, 0xfe, ..] => u16::from_le_bytes,
+            [0xfe, 0xff, ..] => u16::from_be_bytes,
+            _ => return None,
+        };
+        Some(Self { unit, rest: Vec::new() })
+    }
+
+    /// Returns the characters that end in the next piece.
+    pub(crate) fn decode(&mut self, piece: &[u8]) -> String {
+        self.rest.extend_from_slice(piece);
+        let mut units = Vec::from_iter(self.rest.as_chunks().0.iter().copied().map(self.unit));
+
+        // The first half of a surrogate pair waits for the second half.
+        units.pop_if(|last| (0xd800..0xdc00).contains(last));
+        self.rest.drain(..units.len() * 2);
+        String::from_utf16_lossy(&units)
     }
 }
 
@@ -65,37 +77,43 @@ impl Encoding {
 mod tests {
     use super::*;
 
-    #[test]
-    fn pieces_of_any_size_give_the_same_text() {
-        let text = "\u{feff}S1 führt 🚀\r\n";
-        for is_big in [false, true] {
-            let bytes: Vec<u8> = text
-                .encode_utf16()
-                .flat_map(|unit| if is_big { unit.to_be_bytes() } else { unit.to_le_bytes() })
-                .collect();
-            for size in 2..9 {
-                let mut encoding = Encoding::default();
-                let read: Vec<u8> = bytes.chunks(size).filter_map(|piece| encoding.decode(piece)).flatten().collect();
-                assert_eq!(String::from_utf8_lossy(&read), text, "pieces of {size}");
-            }
-        }
-        assert_eq!(Encoding::default().decode("S1 führt".as_bytes()), None);
+    const TEXT: &str = "S1 führt 🚀\r\n";
+
+    fn in_both_orders(text: &str) -> [Vec<u8>; 2] {
+        [u16::to_le_bytes, u16::to_be_bytes].map(|bytes| text.encode_utf16().flat_map(bytes).collect())
     }
 
     #[test]
-    fn a_whole_file_needs_no_mark() {
-        for mark in ["", "\u{feff}"] {
-            let text = format!("{mark}{{\"S1\": \"führt\"}}\n");
-            let units = || text.encode_utf16();
-            for bytes in [
-                text.clone().into_bytes(),
-                units().flat_map(u16::to_le_bytes).collect(),
-                units().flat_map(u16::to_be_bytes).collect(),
-            ] {
-                assert_eq!(decode(bytes).as_deref(), Ok("{\"S1\": \"führt\"}\n"));
+    fn pieces_of_any_size_give_the_same_text() {
+        let marked = format!("\u{feff}{TEXT}");
+        for bytes in in_both_orders(&marked) {
+            for size in 1..9 {
+                let mut utf16 = Utf16::by_mark(&bytes).expect("a mark");
+                let read = String::from_iter(bytes.chunks(size).map(|piece| utf16.decode(piece)));
+                assert_eq!(read, marked, "pieces of {size}");
             }
         }
+    }
+
+    #[test]
+    fn the_mark_tells_the_encoding() {
+        let marked = format!("\u{feff}{TEXT}");
+        for bytes in in_both_orders(&marked).into_iter().chain([marked.into(), TEXT.into()]) {
+            assert_eq!(require_mark(&bytes), Ok(()));
+            assert_eq!(decode(bytes).as_deref(), Ok(TEXT));
+        }
+
         let error = decode(b"S1 f\xfchrt".to_vec()).expect_err("Latin-1");
         assert_eq!(error.utf8_error().valid_up_to(), 4);
+    }
+
+    #[test]
+    fn a_missing_mark_differs_from_other_zeros() {
+        for bytes in in_both_orders(TEXT) {
+            assert_eq!(require_mark(&bytes), Err(MissingMark));
+        }
+        for bytes in [&b""[..], b"\0\0\0\0\0S1 leads", b"\0S1 leads", b"S1\0 leads", b"\x01\0\x02\0\0\0\0\0"] {
+            assert_eq!(require_mark(bytes), Ok(()), "{bytes:?}");
+        }
     }
 }

@@ -28,6 +28,8 @@ mod moment;
 pub mod status;
 
 pub use encoding::decode;
+#[doc(hidden)]
+pub use encoding::{MissingMark, require_mark};
 pub use explain::diagnose::warnings::Warning;
 pub use explain::model::answer::{Certainty, Code, Outcome};
 pub use explain::model::incident::{Diagnosis, Effect, Incident, Mark, Rival, Settings};

@@ -140,9 +140,13 @@ test("each encoding and each line break is the same program", async () => {
     `\ufeff${windows}`,
     code.replaceAll("\n", "\r"),
     Buffer.from(windows, "latin1"),
-    ...[windows, `\ufeff${windows}`].flatMap((text) => [wide(text), wide(text).swap16()]),
+    wide(`\ufeff${windows}`),
+    wide(`\ufeff${windows}`).swap16(),
   ]) {
     assert.equal(await read(content), code);
+  }
+  for (const content of [wide(windows), wide(windows).swap16()]) {
+    await assert.rejects(read(content), /UTF-16 without a byte-order mark/);
   }
 });
 

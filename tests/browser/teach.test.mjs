@@ -151,6 +151,22 @@ test("a teacher drops a file with results on the open dialog", async (t) => {
   await page.getByRole("row", { name: "Student 1 0 of 1 wrong" }).waitFor();
 });
 
+test("a result in UTF-16 is counted if it has a byte-order mark", async (t) => {
+  const { page, person } = await meet(visit, t, "#teach");
+  await person.button("Results of a class…").click();
+  const link = sample("data/result-links/0.1.2-early.txt");
+  const choose = async (/** @type {Buffer} */ buffer) => {
+    const [picker] = await Promise.all([page.waitForEvent("filechooser"), person.button("Choose files…").click()]);
+    await picker.setFiles({ name: "a.txt", mimeType: "text/plain", buffer });
+  };
+
+  await choose(Buffer.from(`\ufeff${link}`, "utf16le").swap16());
+  await page.getByRole("row", { name: "Student 1 0 of 1 wrong" }).waitFor();
+
+  await choose(Buffer.from(link, "utf16le"));
+  await page.getByText("UTF-16 without a byte-order mark").first().waitFor();
+});
+
 test("a saved mail is counted, and a file without a result is named", async (t) => {
   const { page, person } = await meet(visit, t, "#teach");
   await person.button("Results of a class…").click();

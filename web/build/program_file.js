@@ -15,6 +15,8 @@ const FILE_BYTES_MAX = 30_000_000;
 const ENTRIES_MAX = 65_535;
 
 const TOO_LONG = `A program can have at most ${CODE_MAX.toLocaleString("en")} characters, and this one is longer.`;
+const NO_TEXT =
+  "It is no text, or it is in UTF-16 without a byte-order mark. Choose raft.js or my-raft.txt in UTF-8, or my-raft.zip.";
 /** Our own files may hold any text of the editor. Browsers add a number to a repeated name. */
 const OWN_NAME = /^(my-)?raft\b[^.]*\.(js|txt)$/i;
 const PROGRAM_ENTRY = /(^|[/\\])raft\.js$/;
@@ -53,14 +55,14 @@ function unpack(zip) {
 }
 
 /**
- * Returns the text in UTF-8, in UTF-16, or in the western encoding of Windows.
+ * Returns the text in UTF-8, in UTF-16 with a byte-order mark, or in the western encoding of Windows.
  *
  * @param {Uint8Array} bytes
  */
 function decode(bytes) {
   const [first, second] = bytes;
-  if (second === 0 || (first === 0xff && second === 0xfe)) return decodeAs("utf-16le", bytes);
-  if (first === 0 || (first === 0xfe && second === 0xff)) return decodeAs("utf-16be", bytes);
+  if (first === 0xff && second === 0xfe) return decodeAs("utf-16le", bytes);
+  if (first === 0xfe && second === 0xff) return decodeAs("utf-16be", bytes);
 
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
@@ -92,7 +94,7 @@ export async function readProgram(file) {
   const bytes = isZip ? unpack(whole) : whole;
 
   const text = decode(bytes.subarray(0, TEXT_BYTES_MAX)).replace(/\r\n?/g, "\n");
-  if (text.includes("\0")) throw new Error("It is no text. Choose raft.js, my-raft.txt or my-raft.zip.");
+  if (text.includes("\0")) throw new Error(NO_TEXT);
   if (bytes.length > TEXT_BYTES_MAX || text.length > 2 * CODE_MAX) throw new Error(TOO_LONG);
 
   const code = withoutModuleLines(text);

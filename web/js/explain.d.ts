@@ -1,6 +1,9 @@
 /** Explains why a real cluster had no leader, from the logs of etcd, Consul, Vault, Nomad or rqlite. */
 
-/** The text of a log, or the bytes of a file. These can be an archive: `.gz`, `.tar`, `.tar.gz` or `.zip`. */
+/**
+ * The text of a log, or the bytes of a file in UTF-8 or in UTF-16 with a byte-order mark. The bytes can also be an archive:
+ * `.gz`, `.tar`, `.tar.gz` or `.zip`.
+ */
 export type LogFile = string | Uint8Array;
 
 /** One log, several ones, or several ones by their names: `{ "a.log": "…" }`. */

@@ -1,11 +1,14 @@
-//! Reads files and the standard input. Files can be compressed, and text can have any encoding of Unicode.
+//! Reads files and the standard input. Files can be compressed, and text is in UTF-8, or in UTF-16 with a byte-order mark.
 
+use std::borrow::Cow;
 use std::fs::File;
-use std::io::{self, BufRead as _, Cursor, IsTerminal as _, Read};
+use std::io::{self, BufRead as _, BufReader, Cursor, IsTerminal as _, Read};
 use std::path::Path;
 use std::sync::Once;
 
+use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
+use raftarium_observe::require_mark;
 
 use super::{interrupt, say};
 use crate::error::Error;
@@ -90,7 +93,8 @@ pub(crate) fn peek() -> Result<Vec<u8>, Error> {
 ///
 /// If the file cannot be read, or is no text.
 pub(crate) fn text(path: &Path) -> Result<String, Error> {
-    decoded(path, bytes(path)?)
+    let bytes = at_most(path, open_text(path)?, HELD_MAX)?;
+    valid_text(path, bytes.ok_or_else(|| too_large(path, "a file"))?)
 }
 
 /// Reads a whole text of at most `max` bytes in UTF-8. A longer or endless input is not read to its end.
@@ -100,16 +104,12 @@ pub(crate) fn text(path: &Path) -> Result<String, Error> {
 /// If the file cannot be read, is no text, or is too long.
 pub(crate) fn short_text(path: &Path, max: usize) -> Result<String, Error> {
     let too_long = || Error::Malformed { given: name(path), reason: format!("the text has more than {max} bytes") };
-    // UTF-16 needs up to twice as many bytes, and a mark of their order.
-    let bytes = at_most(path, 2 * max + 2)?.ok_or_else(too_long)?;
-
-    let text = decoded(path, bytes)?;
-    if text.len() > max { Err(too_long()) } else { Ok(text) }
+    valid_text(path, at_most(path, open_text(path)?, max)?.ok_or_else(too_long)?)
 }
 
-fn decoded(path: &Path, bytes: Vec<u8>) -> Result<String, Error> {
+fn valid_text(path: &Path, bytes: Vec<u8>) -> Result<String, Error> {
     let malformed = |reason: String| Error::Malformed { given: name(path), reason };
-    let text = raftarium_observe::decode(bytes).map_err(|error| {
+    let text = String::from_utf8(bytes).map_err(|error| {
         let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
         let line = valid.iter().filter(|&&byte| byte == b'\n').count() + 1;
         malformed(format!("line {line} has a character that is not in UTF-8. Save the file as UTF-8"))
@@ -129,35 +129,30 @@ fn decoded(path: &Path, bytes: Vec<u8>) -> Result<String, Error> {
 ///
 /// If the file cannot be read, or a line is too long.
 pub(crate) fn lines(path: &Path, mut take: impl FnMut(&str)) -> Result<(), Error> {
-    let (mut file, mut rest, mut is_utf16) = (open(path)?, Vec::new(), None);
+    let (mut file, mut rest) = (open_text(path)?, Vec::new());
     loop {
         let start = rest.len();
         if file.by_ref().take(CHUNK as u64).read_to_end(&mut rest).map_err(|source| unreadable(path, source))? == 0 {
             break;
         }
-
-        // A text in UTF-16 is decoded as a whole.
-        let bytes = &rest[start..];
-        let is_utf16 =
-            *is_utf16.get_or_insert(bytes.contains(&0) || bytes.starts_with(b"\xff") || bytes.starts_with(b"\xfe"));
         if rest.len() > HELD_MAX {
-            return Err(too_large(path, if is_utf16 { "a file that is not in UTF-8" } else { "a line" }));
+            return Err(too_large(path, "a line"));
         }
 
-        let last_break = if is_utf16 { None } else { bytes.iter().rposition(|&byte| byte == b'\n') };
+        let last_break = rest[start..].iter().rposition(|&byte| byte == b'\n');
         if let Some(end) = last_break.map(|place| start + place + 1).filter(|_| rest.len() >= 2 * CHUNK) {
-            // The lossy conversion is much slower.
-            match str::from_utf8(&rest[..end]) {
-                Ok(text) => take(text),
-                Err(_) => take(&String::from_utf8_lossy(&rest[..end])),
-            }
+            take(&lossy(&rest[..end]));
             rest.drain(..end);
         }
     }
 
-    let text = raftarium_observe::decode(rest);
-    take(&text.unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()));
+    take(&lossy(&rest));
     Ok(())
+}
+
+/// Returns the same text as `String::from_utf8_lossy`, which is much slower for valid text.
+fn lossy(bytes: &[u8]) -> Cow<'_, str> {
+    str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed)
 }
 
 /// Reads a JSON object.
@@ -180,13 +175,13 @@ pub(crate) fn json(path: &Path) -> Result<String, Error> {
 ///
 /// If the file cannot be read, or is too large.
 pub(crate) fn bytes(path: &Path) -> Result<Vec<u8>, Error> {
-    at_most(path, HELD_MAX)?.ok_or_else(|| too_large(path, "a file"))
+    at_most(path, open(path)?, HELD_MAX)?.ok_or_else(|| too_large(path, "a file"))
 }
 
 /// Reads a whole file. `None` if it has more than `max` bytes, of which the rest stays unread.
-fn at_most(path: &Path, max: usize) -> Result<Option<Vec<u8>>, Error> {
+fn at_most(path: &Path, file: impl Read, max: usize) -> Result<Option<Vec<u8>>, Error> {
     let mut bytes = Vec::new();
-    open(path)?.take(max as u64 + 1).read_to_end(&mut bytes).map_err(|source| unreadable(path, source))?;
+    file.take(max as u64 + 1).read_to_end(&mut bytes).map_err(|source| unreadable(path, source))?;
     Ok((bytes.len() <= max).then_some(bytes))
 }
 
@@ -197,6 +192,15 @@ fn too_large(path: &Path, part: &str) -> Error {
 
 fn unreadable(path: &Path, source: io::Error) -> Error {
     Error::File { doing: "reading", path: name(path).into(), source }
+}
+
+/// Returns the contents of a file without a byte-order mark. UTF-16 becomes UTF-8, and all other bytes stay as they are.
+fn open_text(path: &Path) -> Result<impl Read, Error> {
+    let mut file = BufReader::new(open(path)?);
+    let start = file.fill_buf().map_err(|source| unreadable(path, source))?;
+    require_mark(start).map_err(|error| Error::Malformed { given: name(path), reason: error.to_string() })?;
+
+    Ok(DecodeReaderBytesBuilder::new().utf8_passthru(true).strip_bom(true).build(file))
 }
 
 /// Returns the contents of a file, without its compression.

@@ -17,6 +17,7 @@ use serde_json::value::RawValue;
 
 use super::event::{Event, Format, LATE, Server, Servers, Test, Unread, Voters};
 use super::finding::Rule;
+use crate::encoding::{MissingMark, require_mark};
 use calls::Call;
 use fields::Fields;
 pub use fields::{BadName, Names};
@@ -126,6 +127,8 @@ pub struct Reader {
     /// The same for lines that are cut off.
     cut: (usize, usize),
     has_events: bool,
+    /// Whether the text is in UTF-16 without a byte-order mark.
+    lacks_mark: bool,
 }
 
 impl Recording {
@@ -187,6 +190,11 @@ impl Reader {
 
     /// Reads whole lines, and passes each test that ends in them to `take`.
     pub fn read(&mut self, text: &str, take: &mut dyn FnMut(Test)) {
+        self.lacks_mark |= self.lines == 0 && require_mark(text.as_bytes()).is_err();
+        if self.lacks_mark {
+            return;
+        }
+
         self.names.look_into(text);
         let names = std::mem::take(&mut self.names);
         let mut count = 0;
@@ -265,6 +273,9 @@ impl Reader {
     /// If no line has an event.
     pub fn finish(self, take: &mut dyn FnMut(Test)) -> Result<Vec<String>, Unreadable> {
         self.draft.finish().into_iter().for_each(take);
+        if self.lacks_mark {
+            return Err(Unreadable(MissingMark.to_string()));
+        }
         if !self.has_events {
             return Err(Unreadable(
                 "no line has a message of Raft or an event of a trace, as one JSON object".to_owned(),

@@ -51,6 +51,7 @@ pub(crate) use program::keep_one_program;
 use serde::ser::SerializeStruct;
 pub(crate) use together::settle;
 
+use crate::encoding::MissingMark;
 use crate::explain::model::system::System;
 
 /// How well a file was understood. As JSON, it also has the field `doubt`.
@@ -86,6 +87,8 @@ pub struct Reading {
     pieces: u64,
     /// Whether the file has no times, while others have.
     lacks_times: bool,
+    /// Whether the file is in UTF-16 without a byte-order mark.
+    lacks_mark: bool,
     /// Whether the oldest facts were dropped.
     is_too_long: bool,
     /// A skipped member that may be a log, in a format that only another program unpacks.
@@ -101,6 +104,8 @@ impl Reading {
         let lines = |count: u64| if count == 1 { "1 line".to_owned() } else { format!("{count} lines") };
         Some(if let Some(packed) = &self.packed {
             format!("{packed} is compressed in another way, and was skipped. Unpack it, if it is a log.")
+        } else if self.lacks_mark {
+            format!("{file} was left out: {MissingMark}.")
         } else if let Some(system) = self.foreign {
             format!(
                 "{file} was left out, because it is a log of {system}. Explain the logs of each program separately."

@@ -212,6 +212,30 @@ fn logs_from_windows_get_the_same_answer() {
 }
 
 #[test]
+fn a_log_in_utf_16_without_a_mark_is_named_with_the_cause() {
+    use raftarium_observe::{Files, Log, explain};
+
+    let line = "2025-08-15T03:44:31.486Z [WARN]  storage.raft: failed to contact quorum of nodes, stepping down\n";
+    let unmarked = Vec::from_iter(line.encode_utf16().flat_map(u16::to_le_bytes));
+    let cause = "UTF-16 without a byte-order mark";
+    let log = |name: &str, bytes: &[u8]| {
+        let mut log = Log::new(name);
+        log.read(bytes);
+        log
+    };
+
+    assert!(Files::is_packed(&unmarked));
+    let refusal = Files::default().read_member("b.log", std::io::Cursor::new(&unmarked)).expect_err("no mark");
+    assert!(refusal.reason.contains(cause), "{refusal}");
+
+    // `Log::read` can't refuse it.
+    let unknown = explain(vec![log("b.log", &unmarked)]).expect_err("no mark");
+    assert!(unknown.lines[0].contains(cause), "{unknown:?}");
+    let report = explain(vec![log("a.log", line.as_bytes()), log("b.log", &unmarked)]).expect("one log");
+    assert!(report.files[1].doubt().is_some_and(|doubt| doubt.contains(cause)));
+}
+
+#[test]
 fn line_ends_change_neither_the_answer_nor_the_numbers_of_lines() {
     let files = one_of_two_is_back().files;
     for (end, piece) in [("\r", 1), ("\r", 4096), ("\r\n", 1), ("\r\r\n", 1), ("\r\r\n", 4096)] {

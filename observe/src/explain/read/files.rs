@@ -10,6 +10,7 @@ use zip::result::ZipError;
 use super::budget::{Budget, DEPTH, MEMBERS};
 use super::log::{Log, RECORDS};
 use super::names;
+use crate::encoding::require_mark;
 
 /// The number of bytes that tell the kind of a file. It is a header of tar.
 const START: usize = 512;
@@ -88,9 +89,10 @@ enum Origin {
 }
 
 impl Files {
-    /// Whether a file that begins with these 512 bytes needs [`read`](Self::read). [`Log::read`] takes the others.
+    /// Whether a file that begins with these 512 bytes needs [`read`](Self::read), which unpacks or refuses it.
+    /// [`Log::read`] takes the others.
     pub fn is_packed(start: &[u8]) -> bool {
-        !matches!(Kind::of(start), Kind::Text | Kind::Binary)
+        !matches!(Kind::of(start), Kind::Text | Kind::Binary) || require_mark(start).is_err()
     }
 
     /// Reads a log or an archive. If `input` fails to seek, a `.zip` is kept in memory.
@@ -98,7 +100,8 @@ impl Files {
     /// # Errors
     ///
     /// If the file can't be read, or an archive is damaged or encrypted. Also if an archive expands to more than 400 times
-    /// its size, has more than 50,000 members or 1,000 logs, or has more than 5 layers.
+    /// its size, has more than 50,000 members or 1,000 logs, or has more than 5 layers. Also if a text is in UTF-16 without
+    /// a byte-order mark.
     pub fn read(&mut self, name: &str, input: impl Read + Seek) -> Result<(), BadFile> {
         self.read_file(name, input, Origin::Named)
     }
@@ -229,7 +232,10 @@ impl Files {
                 self.skipped += 1;
                 Ok(())
             }
-            Kind::Text | Kind::Binary => self.text(name, &mut input, origin, budget),
+            Kind::Text | Kind::Binary => {
+                require_mark(&start).map_err(bad(name))?;
+                self.text(name, &mut input, origin, budget)
+            }
         }
     }
 

@@ -12,7 +12,7 @@ use super::quote::{SHOWN, quote};
 use super::rows::{Batch, Row, Rows};
 use super::spread;
 use super::writers::{self, Author, JUMP, Source};
-use crate::encoding::Encoding;
+use crate::encoding::{MissingMark, Utf16, require_mark};
 use crate::explain::model::fact::{Fact, Name};
 use crate::explain::model::record::{Place, Record};
 use crate::explain::model::system::System;
@@ -73,7 +73,8 @@ pub struct Log {
     pub(crate) dated: Option<Moment>,
     pub(super) reading: Reading,
     pub(super) entries: Entries,
-    encoding: Encoding,
+    /// `None` for UTF-8.
+    utf16: Option<Utf16>,
     /// The first bytes, until there are enough to tell the encoding.
     start: Option<Vec<u8>>,
     rows: Rows,
@@ -101,7 +102,7 @@ impl Log {
             dated: None,
             reading: Reading::default(),
             entries: Entries::default(),
-            encoding: Encoding::default(),
+            utf16: None,
             start: Some(Vec::new()),
             rows: Rows::default(),
             batch: Batch::default(),
@@ -112,19 +113,26 @@ impl Log {
         }
     }
 
-    /// Reads the next bytes. The text can be UTF-8 or UTF-16, and an export in CSV or JSON.
+    /// Reads the next bytes. The text can be UTF-8, or UTF-16 with a byte-order mark, and an export in CSV or JSON.
     pub fn read(&mut self, bytes: &[u8]) {
         match self.start.take() {
             Some(start) if start.len() + bytes.len() < 4 => self.start = Some([&start, bytes].concat()),
-            Some(start) if !start.is_empty() => self.decode(&[&start, bytes].concat()),
-            _ => self.decode(bytes),
+            Some(start) if start.is_empty() => self.begin(bytes),
+            Some(start) => self.begin(&[&start, bytes].concat()),
+            None => self.decode(bytes),
         }
+    }
+
+    fn begin(&mut self, start: &[u8]) {
+        self.utf16 = Utf16::by_mark(start);
+        self.reading.lacks_mark = require_mark(start).is_err();
+        self.decode(start);
     }
 
     fn decode(&mut self, bytes: &[u8]) {
         for piece in bytes.chunks(1 << 20) {
-            let decoded = self.encoding.decode(piece);
-            let mut rest = decoded.as_deref().unwrap_or(piece);
+            let decoded = self.utf16.as_mut().map(|utf16| utf16.decode(piece));
+            let mut rest = decoded.as_ref().map_or(piece, String::as_bytes);
             while !rest.is_empty() {
                 rest = self.rows.read(rest, &mut self.batch);
                 if self.batch.is_full() {
@@ -137,7 +145,7 @@ impl Log {
     /// Reads the lines that still wait. Another call changes nothing.
     pub(crate) fn finish(&mut self) {
         if let Some(start) = self.start.take() {
-            self.decode(&start);
+            self.begin(&start);
         }
         self.rows.finish(&mut self.batch);
         self.read_batch();
@@ -156,6 +164,9 @@ impl Log {
         }
         self.writers.sort_by_key(|writer| writer.is_unknown);
 
+        if self.reading.lacks_mark {
+            self.odd = vec![format!("({MissingMark}.)")];
+        }
         if let Search::List(line) = &self.lists {
             *self = Self { path: self.path.clone(), odd: vec![line.clone()], ..Self::new(&self.name) };
         }
@@ -163,8 +174,8 @@ impl Log {
 
     /// Forgets everything about a file of another program, except its size. So it gives no server, time or doubt.
     pub(super) fn leave_out(&mut self) {
-        let Reading { lines, skipped, .. } = self.reading;
-        let reading = Reading { lines, skipped, packed: self.reading.packed.take(), ..Reading::default() };
+        let Reading { lines, skipped, lacks_mark, .. } = self.reading;
+        let reading = Reading { lines, skipped, lacks_mark, packed: self.reading.packed.take(), ..Reading::default() };
         *self = Self { name: self.name.clone(), odd: self.odd.clone(), reading, ..Self::new(&self.path) };
     }
 

@@ -1,9 +1,12 @@
 //! Files that the user saves, opens or drops on the page.
 
-use js_sys::{Array, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
+use raftarium_observe::require_mark;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, BlobPropertyBag, DragEvent, Event, File, FileList, HtmlAnchorElement, HtmlInputElement, Url};
+use web_sys::{
+    Blob, BlobPropertyBag, DragEvent, Event, File, FileList, FileReader, HtmlAnchorElement, HtmlInputElement, Url,
+};
 
 use crate::browser::document;
 
@@ -58,10 +61,19 @@ pub(crate) fn read_bytes(files: Vec<File>, hear: impl Fn(Result<Vec<(String, Vec
     });
 }
 
-/// Returns the first bytes of a file, or none if it can't be read.
-pub(crate) async fn start_of(file: &File, length: u32) -> Vec<u8> {
-    let Ok(start) = file.slice_with_f64_and_f64(0.0, length.into()) else { return Vec::new() };
-    JsFuture::from(start.array_buffer()).await.map(|buffer| Uint8Array::new(&buffer).to_vec()).unwrap_or_default()
+/// Returns the text in the first `length` bytes of a file. It is empty if the file can't be read.
+pub(crate) async fn start_of(file: &File, length: u32) -> String {
+    let Ok(start) = file.slice_with_f64_and_f64(0.0, length.into()) else { return String::new() };
+    text_of(&start).await.unwrap_or_default()
+}
+
+/// Decodes a file by its byte-order mark, or else as UTF-8. `Blob::text` would take every file for UTF-8.
+async fn text_of(blob: &Blob) -> Option<String> {
+    let reader = FileReader::new().ok()?;
+    let ended = Promise::new(&mut |resolve, _| reader.set_onloadend(Some(&resolve)));
+    reader.read_as_text(blob).ok()?;
+    JsFuture::from(ended).await.ok()?;
+    reader.result().ok()?.as_string()
 }
 
 /// Returns a file in memory.
@@ -75,9 +87,13 @@ pub(crate) fn read(file: &File, hear: impl Fn(Result<String, String>) + 'static)
     if file.size() > SIZE_MAX {
         return hear(Err(format!("“{name}” has {} bytes, but can have at most {SIZE_MAX}.", file.size())));
     }
-    let text = JsFuture::from(file.text());
+
+    let file = file.clone();
     spawn_local(async move {
-        let text = text.await.ok().and_then(|text| text.as_string());
-        hear(text.ok_or_else(|| format!("“{name}” cannot be read.")));
+        let Some(text) = text_of(&file).await else { return hear(Err(format!("“{name}” cannot be read."))) };
+        hear(match require_mark(text.as_bytes()) {
+            Ok(()) => Ok(text),
+            Err(cause) => Err(format!("“{name}” cannot be read: {cause}.")),
+        });
     });
 }

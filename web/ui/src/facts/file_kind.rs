@@ -23,14 +23,13 @@ pub(crate) enum FileKind {
 }
 
 impl FileKind {
-    pub(crate) fn of(start: &[u8]) -> Self {
-        if start.starts_with(&flight::MAGIC) {
+    pub(crate) fn of(start: &str) -> Self {
+        if start.as_bytes().starts_with(&flight::MAGIC) {
             return Self::Flight;
         }
 
-        // Without its zeros and its byte order mark, UTF-16 is readable enough.
-        let text = String::from_utf8_lossy(start).replace('\0', "");
-        let text = text.trim_start_matches(['\u{feff}', char::REPLACEMENT_CHARACTER]).trim_start();
+        // A crash can leave zeros at the start of a file.
+        let text = start.trim_start_matches('\0').trim_start();
 
         if text.lines().any(is_line_of_recording) {
             Self::Recording
@@ -72,7 +71,7 @@ mod tests {
             ("=== RUN Test\n{\"to\":2,\"rpc\":\"RequestVote\"}", FileKind::Recording),
             (r#"{"test":"seed 1","finding":{}}"#, FileKind::Recording),
             (r#"{"found":{"finding":{}}}"#, FileKind::Object),
-            ("\u{feff} {\"version\":1,\"parts\":[\n{}\n]}\n", FileKind::Object),
+            (" {\"version\":1,\"parts\":[\n{}\n]}\n", FileKind::Object),
             ("{\"version\":1,\"parts\":[\n{}\n{}", FileKind::Object),
             ("{\"level\":\"info\"}\n{\"level\":\"warn\"}\n{\"le", FileKind::JsonLog),
             ("{\"@message\":\"error\",\"rpc\":\"Node.Register\"}\n{\"@message\":\"retry\"}", FileKind::JsonLog),
@@ -80,7 +79,7 @@ mod tests {
             ("", FileKind::Other),
         ];
         for (text, kind) in cases {
-            assert_eq!(FileKind::of(text.as_bytes()), kind, "{text}");
+            assert_eq!(FileKind::of(text), kind, "{text}");
         }
     }
 }

@@ -54,8 +54,7 @@ struct Source {
 
 /// Returns the text that stands for a file in the field.
 pub(crate) fn file_as_text(name: &str, content: &str) -> String {
-    // Without its zeros, a link in UTF-16 is readable.
-    format!("{FILE_START}{name}]\n{}\n{FILE_END}", content.replace('\0', "").trim_end())
+    format!("{FILE_START}{name}]\n{}\n{FILE_END}", content.trim_end())
 }
 
 fn sources(text: &str) -> Vec<Source> {
