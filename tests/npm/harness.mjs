@@ -1,7 +1,7 @@
 // Shared by the tests: paths, a check for refusals, and steps through a run.
 
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 
@@ -14,6 +14,15 @@ export const installed = path.join(import.meta.dirname, "node_modules", "raftari
 /** Returns the paths of the README and the other manuals in the installed package. */
 export const manuals = () =>
   readdirSync(installed, { recursive: true }).filter((name) => name.endsWith(".md")).map((name) => path.join(installed, name));
+
+/** The programs and the types of the last release. */
+export const releasedPrograms = path.join(repository, "tests/released/programs");
+
+/** The folder with the example projects. `released_projects.test.mjs` sets the variable. */
+export const projects = () => process.env.RAFTARIUM_PROJECTS ?? path.join(repository, "examples");
+
+/** Returns the blocks of JavaScript in a Markdown file. @param {string} file */
+export const codeBlocks = (file) => [...readFileSync(file, "utf8").matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1] ?? "");
 
 /** Imports a file of the package that it doesn't export. On Windows, a path is no valid address of a module. */
 export const importInstalled = (file) => import(pathToFileURL(path.join(installed, file)).href);

@@ -1,67 +1,8 @@
-// Every example in JavaScript of the READMEs and the package's manuals runs, and has no errors under `strict` without the types of the DOM.
+// Every example in JavaScript of the READMEs and the package's manuals runs, and has valid types.
 
-import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { after, test } from "node:test";
-
-import ts from "typescript";
 
 import { manuals, repository } from "./harness.mjs";
-import { LIMIT } from "./until.mjs";
+import { testExamples } from "./manual_examples.mjs";
 
-const folder = mkdtempSync(path.join(import.meta.dirname, "manual-"));
-after(() => rmSync(folder, { recursive: true }));
-
-const contents = (file) => `(await import("node:fs")).readFileSync(${JSON.stringify(path.join(repository, file))}, "utf8")`;
-const log = JSON.stringify('{"level":"info","ts":"2026-01-01T00:00:00.000Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"a1 became leader at term 2"}\n');
-
-/** The code that the text around an example assumes. */
-const BEFORE = [
-  [/\b(sim|Simulation)\b/, 'import { init, Simulation } from "raftarium"; await init();'],
-  [/^sim\./m, "const sim = new Simulation({ seed: 42 });"],
-  [/await explain/, `const [a, b] = [${log}, ${log}];`],
-  [/await check/, `const recording = ${contents("observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl")};`],
-];
-
-/** The calls of a server need a cluster. Here, its servers share a process. */
-const CLUSTER = `import { RaftNode } from "raftarium/node";
-  const nodes: RaftNode[] = [];
-  for (const id of [1, 2, 3, 4]) {
-    const storage = { load: async () => null, save: async () => {} }, times = { electionTimeoutMin: 2_000 * id ** 3, electionTimeoutMax: 2_100 * id ** 3 };
-    nodes.push(await RaftNode.start({ id, voters: id < 4 ? [1, 2, 3] : [], storage, ...times, apply() {}, restore() {},
-      send: (to, message) => nodes[to - 1]?.receive(message), snapshot: () => new Uint8Array() }));
-  }
-  const node = nodes[0]!;
-  while (node.role !== "leader") await new Promise((resolve) => setTimeout(resolve, 10));`;
-
-function whole(code) {
-  if (code.startsWith("await node.")) return `${CLUSTER}\n${code}`;
-  const before = code.includes("import { init") ? [] : BEFORE.filter(([form]) => form.test(code));
-  return [...before.map(([, text]) => text), code].join("\n");
-}
-
-const examples = [...manuals(), path.join(repository, "README.md")]
-  .flatMap((file) => [...readFileSync(file, "utf8").matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1]))
-  // `environments` runs the example for Vitest.
-  .filter((code) => !code.includes('from "vitest"'))
-  .map((code, at) => ({ code: whole(code), start: code.split("\n").findLast((line) => /^\w/.test(line)), file: path.join(folder, `${at}.mts`) }));
-
-test("the examples have no errors under strict", () => {
-  assert.ok(examples.length > 10);
-  examples.forEach(({ file, code }) => writeFileSync(file, code));
-  const given = { strict: true, target: "es2022", module: "nodenext", lib: ["es2023"], types: ["node"], skipDefaultLibCheck: true };
-  const { options } = ts.convertCompilerOptionsFromJson(given, import.meta.dirname);
-  const host = ts.createCompilerHost(options);
-  const errors = ts.getPreEmitDiagnostics(ts.createProgram(examples.map(({ file }) => file), options, host));
-  assert.deepEqual(errors.map((error) => ts.formatDiagnostic(error, host)), []);
-});
-
-// `readme.test.mjs` runs the example of a server, which never ends.
-for (const { code, start } of examples.filter((example) => !example.code.includes("fileStorage"))) {
-  test(`the example with \`${start.slice(0, 50)}\` runs`, () => {
-    const script = ts.transpile(`${code}\nprocess.exit(0);`, { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ES2022 });
-    execFileSync(process.execPath, ["--input-type=module", "--eval", script], { cwd: folder, timeout: LIMIT, stdio: "pipe" });
-  });
-}
+testExamples([...manuals(), path.join(repository, "README.md")]);

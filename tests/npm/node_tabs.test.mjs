@@ -8,13 +8,13 @@ import { after, before, test } from "node:test";
 
 import { chromium } from "playwright-core";
 
-import { repository } from "./harness.mjs";
+import { projects } from "./harness.mjs";
 import { LIMIT, until } from "./until.mjs";
 
 let host, browser, url;
 
 before(async () => {
-  host = spawn("node", [path.join(repository, "examples/tabs/serve.mjs"), "0"], { stdio: ["ignore", "pipe", "inherit"] });
+  host = spawn("node", [path.join(projects(), "tabs/serve.mjs"), "0"], { stdio: ["ignore", "pipe", "inherit"] });
   const [words] = await once(host.stdout, "data");
   [url] = /http:\S+/.exec(words);
   browser = await chromium.launch({

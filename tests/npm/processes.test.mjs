@@ -8,7 +8,7 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 
-import { repository } from "./harness.mjs";
+import { projects } from "./harness.mjs";
 import { until } from "./until.mjs";
 
 const SECONDS = Number(process.env.RAFTARIUM_SECONDS ?? 0);
@@ -37,7 +37,7 @@ function start(cwd, id, firstStart) {
 /** Returns a new folder with the example. */
 function copyExample() {
   const cwd = mkdtempSync(path.join(import.meta.dirname, "processes-"));
-  cpSync(path.join(repository, "examples/processes"), cwd, { recursive: true });
+  cpSync(path.join(projects(), "processes"), cwd, { recursive: true });
   return cwd;
 }
 

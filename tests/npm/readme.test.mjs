@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 
-import { installed, repository } from "./harness.mjs";
+import { codeBlocks, installed, releasedPrograms, repository } from "./harness.mjs";
 import { LIMIT } from "./until.mjs";
 
 const readmes = [
@@ -14,27 +14,31 @@ const readmes = [
   ["the repository", path.join(repository, "README.md")],
 ];
 
-const snippetWith = (file, text) =>
-  [...readFileSync(file, "utf8").matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1]).find((code) => code.includes(text));
+const snippetWith = (file, text) => codeBlocks(file).find((code) => code.includes(text));
 
-test("the first example runs, and the example of a server survives without its peers, but refuses an emptied folder", () => {
-  const options = { cwd: import.meta.dirname, encoding: "utf8", timeout: LIMIT, env: { ...process.env, SECRET: "a secret for this test" } };
-  const run = (code, more = {}) =>
-    execFileSync(process.execPath, ["--input-type=module", "--eval", code], { ...options, stdio: "pipe", env: { ...options.env, ...more } }).trim();
-  rmSync(path.join(import.meta.dirname, "data"), { recursive: true, force: true });
-  assert.equal(run(snippetWith(readmes[0][1], "import")), "committed");
-  // The server must outlive three failed connections to each of its two peers.
-  const end = `
-    let failures = 0;
-    const count = () => (failures += 1) >= 6 && node.role === "candidate" && process.exit(console.log("alive"));
-    const { subscribe } = await import("node:diagnostics_channel");
-    subscribe("net.client.socket", ({ socket }) => socket.on("close", () => setImmediate(count)));`;
-  const server = snippetWith(readmes[0][1], "fileStorage") + end;
-  assert.equal(run(server, { FIRST_START: "1" }), "alive");
-  assert.equal(run(server), "alive");
-  rmSync(path.join(import.meta.dirname, "data"), { recursive: true });
-  assert.throws(() => run(server), /storage of server 1 is empty/);
-});
+const options = { cwd: import.meta.dirname, encoding: "utf8", timeout: LIMIT, env: { ...process.env, SECRET: "a secret for this test" } };
+const run = (code, more = {}) =>
+  execFileSync(process.execPath, ["--input-type=module", "--eval", code], { ...options, stdio: "pipe", env: { ...options.env, ...more } }).trim();
+
+test("the first example runs", () => assert.equal(run(snippetWith(readmes[0][1], "import")), "committed"));
+
+// Both examples listen on the same port, so they can't be in files that run at the same time.
+for (const [whose, file] of [readmes[0], ["the last release", path.join(releasedPrograms, "javascript.md")]]) {
+  test(`the example of a server of ${whose} survives without its peers, but refuses an emptied folder`, () => {
+    rmSync(path.join(import.meta.dirname, "data"), { recursive: true, force: true });
+    // The server must outlive three failed connections to each of its two peers.
+    const end = `
+      let failures = 0;
+      const count = () => (failures += 1) >= 6 && node.role === "candidate" && process.exit(console.log("alive"));
+      const { subscribe } = await import("node:diagnostics_channel");
+      subscribe("net.client.socket", ({ socket }) => socket.on("close", () => setImmediate(count)));`;
+    const server = snippetWith(file, "fileStorage") + end;
+    assert.equal(run(server, { FIRST_START: "1" }), "alive");
+    assert.equal(run(server), "alive");
+    rmSync(path.join(import.meta.dirname, "data"), { recursive: true });
+    assert.throws(() => run(server), /storage of server 1 is empty/);
+  });
+}
 
 for (const [index, [whose, file]] of readmes.entries()) {
   test(`the example of a crash in the README of ${whose} prints the expected lines`, () => {

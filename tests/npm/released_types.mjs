@@ -12,47 +12,67 @@ const isBytes = (type) => type.symbol?.name === "Uint8Array";
 const { config } = ts.readConfigFile(path.join(import.meta.dirname, "tsconfig.json"), ts.sys.readFile);
 const { options } = ts.parseJsonConfigFileContent(config, ts.sys, import.meta.dirname);
 
-/** All programs share the parsed files. @type {Map<string, ts.SourceFile | undefined>} */
-const parsed = new Map();
-const plain = ts.createCompilerHost(options);
-/** @type {ts.CompilerHost} */
-const host = { ...plain, getSourceFile: (file, version) => parsed.get(file) ?? parsed.set(file, plain.getSourceFile(file, version)).get(file) };
+/**
+ * @typedef {object} Entry An entry of the package.
+ * @property {string} name The name that programs import, such as `raftarium/node`.
+ * @property {"import" | "require"} way
+ * @property {string} file Its types in the release.
+ */
 
 /**
- * Returns the errors in the programs of a release.
+ * Returns each exported type, function or field that programs can no longer use in the same way, and the functions, classes
+ * and methods that the release declares.
  *
- * @param {string[]} files
+ * @param {Entry[]} entries
  */
-export function errors(files) {
-  const found = ts.getPreEmitDiagnostics(ts.createProgram(files, options, host));
-  return found.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"));
-}
+export function compareTypes(entries) {
+  const pairs = entries.map((entry) => ({ entry, files: [entry.file, currentTypes(entry)] }));
+  const program = ts.createProgram(pairs.flatMap(({ files }) => files), options);
+  const checker = program.getTypeChecker();
+  const comparison = new Comparison(checker);
 
-/**
- * Returns each exported type, function or field that programs can no longer use in the same way.
- *
- * @param {string} folder The types of the release.
- * @param {Record<string, string>} modules The name of each module, with its file in `folder`.
- */
-export function missing(folder, modules) {
-  const here = path.join(import.meta.dirname, "consumer.ts");
-  const pairs = Object.entries(modules).map(([name, file]) => {
-    const { resolvedModule } = ts.resolveModuleName(name, here, options, ts.sys, undefined, undefined, ts.ModuleKind.ESNext);
-    if (!resolvedModule) throw new Error(`the package has no module ${name}`);
-    return { name, files: [path.join(folder, file), resolvedModule.resolvedFileName] };
-  });
-  const program = ts.createProgram(pairs.flatMap(({ files }) => files), options, host);
-  const comparison = new Comparison(program.getTypeChecker());
-  for (const { name, files } of pairs) {
+  const values = [];
+  for (const { entry, files } of pairs) {
     const [old, current] = files.map((file) => {
       const source = program.getSourceFile(file);
-      const module = source && comparison.checker.getSymbolAtLocation(source);
+      const module = source && checker.getSymbolAtLocation(source);
       if (!module) throw new Error(`${file} is not a module`);
       return module;
     });
-    comparison.modules(/** @type {ts.Symbol} */ (old), /** @type {ts.Symbol} */ (current), name);
+    comparison.modules(/** @type {ts.Symbol} */ (old), /** @type {ts.Symbol} */ (current), entry.name);
+    values.push(...valuesOf(checker, /** @type {ts.Symbol} */ (old)).map((names) => ({ entry, names })));
   }
-  return comparison.found;
+  return { differences: comparison.found, values };
+}
+
+/** Returns the file with the types of an entry in the installed package. @param {Entry} entry */
+function currentTypes({ name, way }) {
+  const here = path.join(import.meta.dirname, "consumer.ts");
+  const mode = way === "import" ? ts.ModuleKind.ESNext : ts.ModuleKind.CommonJS;
+  const { resolvedModule } = ts.resolveModuleName(name, here, options, ts.sys, undefined, undefined, mode);
+  if (!resolvedModule) throw new Error(`the package has no module ${name}`);
+  return resolvedModule.resolvedFileName;
+}
+
+/**
+ * Returns the path to each function, class and method of a module, such as `["Simulation", "prototype", "advance"]`.
+ *
+ * @param {ts.TypeChecker} checker
+ * @param {ts.Symbol} module
+ */
+function valuesOf(checker, module) {
+  /** Optional methods are for programs to define, and the inherited methods of the DOM aren't ours. @param {ts.Symbol} member */
+  const isOurMethod = ({ flags, name, valueDeclaration }) =>
+    flags & ts.SymbolFlags.Method && !(flags & ts.SymbolFlags.Optional) && /^[a-z]\w*$/.test(name) && !valueDeclaration?.getSourceFile().fileName.includes("/typescript/lib/");
+  /** @param {ts.Type} type */
+  const methods = (type) => checker.getPropertiesOfType(type).filter(isOurMethod).map(({ name }) => name);
+
+  return checker.getPropertiesOfType(checker.getTypeOfSymbol(module)).flatMap((value) => {
+    const type = checker.getTypeOfSymbol(value);
+    const prototype = checker.getPropertyOfType(type, "prototype");
+    const ofInstances = prototype ? methods(checker.getTypeOfSymbol(prototype)) : [];
+    return [[value.name], ...methods(type).map((name) => [value.name, name]), ...ofInstances.map((name) => [value.name, "prototype", name])];
+  });
 }
 
 /** Whether the package returns a value to a program, or gets it from one. @typedef {"result" | "argument"} Way */

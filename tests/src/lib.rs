@@ -22,6 +22,16 @@ mod manuals {
     mod host_readme {}
 }
 
+/// The Rust examples of the last release, unchanged.
+#[cfg(doctest)]
+mod released {
+    #[cfg(feature = "rustls")]
+    #[doc = include_str!("../released/programs/certificates.md")]
+    mod certificates {}
+    #[doc = include_str!("../released/programs/rust.md")]
+    mod rust {}
+}
+
 /// Returns the path of a file or folder, given from the root of the repository.
 #[must_use]
 pub fn in_repository(path: &str) -> PathBuf {

@@ -6,23 +6,30 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 
+import { codeBlocks, releasedPrograms, repository } from "../harness.mjs";
 import { project, run } from "./harness.mjs";
 
-const examples = path.join(import.meta.dirname, "../../../examples/testing");
+/** Today's examples, and those of the last release. */
+const SOURCES = [
+  { whose: "today", examples: path.join(repository, "examples/testing"), manual: path.join(repository, "web/js/manual/simulation.md") },
+  { whose: "the last release", examples: path.join(releasedPrograms, "examples/testing"), manual: path.join(releasedPrograms, "javascript.md") },
+];
 
 for (const [runner, file, ...options] of /** @type {const} */ ([
   ["jest", "jest.test.cjs", "--config={}", "--rootDir=."],
   ["vitest", "vitest.test.mjs", "--run"],
 ])) {
-  test(runner, async () => {
-    const folder = project(runner);
-    cpSync(path.join(examples, file), path.join(folder, file));
-    await run(folder, runner, ...options, file);
-    const strict = ["--ignoreConfig", "--strict", "--allowJs", "--noEmit", "--skipLibCheck"];
-    await run(folder, "tsc", file, ...strict, "--module", "nodenext", "--types", "node");
-    writeFileSync(path.join(folder, file), readFileSync(path.join(examples, file), "utf8").replace("committed", "lost"));
-    await assert.rejects(run(folder, runner, ...options, file), /http:\/\/127.0.0.1:8080\/#run=/);
-  });
+  for (const { whose, examples } of SOURCES) {
+    test(`the example of ${whose} for ${runner}`, async () => {
+      const folder = project(runner);
+      cpSync(path.join(examples, file), path.join(folder, file));
+      await run(folder, runner, ...options, file);
+      const strict = ["--ignoreConfig", "--strict", "--allowJs", "--noEmit", "--skipLibCheck"];
+      await run(folder, "tsc", file, ...strict, "--module", "nodenext", "--types", "node");
+      writeFileSync(path.join(folder, file), readFileSync(path.join(examples, file), "utf8").replace("committed", "lost"));
+      await assert.rejects(run(folder, runner, ...options, file), /http:\/\/127.0.0.1:8080\/#run=/);
+    });
+  }
 }
 
 for (const [runner, file, imports, ...options] of /** @type {const} */ ([
@@ -55,11 +62,12 @@ test("a Node that cannot require ES modules", async () => {
   assert.equal(await run(project("old node"), "node", "--no-experimental-require-module", "main.cjs"), "1");
 });
 
-test("the manual's example for Vitest passes", async () => {
-  const manual = readFileSync(path.join(examples, "../../web/js/manual/simulation.md"), "utf8");
-  const code = [...manual.matchAll(/^```js\r?\n(.*?)^```$/gms)].map((match) => match[1] ?? "").find((text) => text.includes('from "vitest"'));
-  const folder = project("manual");
-  writeFileSync(path.join(folder, "manual.test.mjs"), code ?? "");
-  await run(folder, "vitest", "--run", "manual.test.mjs");
-  await run(folder, "tsc", "manual.test.mjs", ..."--ignoreConfig --strict --checkJs --noEmit --skipLibCheck --module nodenext --types node".split(" "));
-});
+for (const { whose, manual } of SOURCES) {
+  test(`the example for Vitest in the manual of ${whose} passes`, async () => {
+    const code = codeBlocks(manual).find((text) => text.includes('from "vitest"'));
+    const folder = project("manual");
+    writeFileSync(path.join(folder, "manual.test.mjs"), code ?? "");
+    await run(folder, "vitest", "--run", "manual.test.mjs");
+    await run(folder, "tsc", "manual.test.mjs", ..."--ignoreConfig --strict --checkJs --noEmit --skipLibCheck --module nodenext --types node".split(" "));
+  });
+}

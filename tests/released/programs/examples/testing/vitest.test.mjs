@@ -1,0 +1,16 @@
+// @ts-check
+import { init, Simulation } from "raftarium";
+import { expect, test } from "vitest";
+
+const PAGE = process.env.RAFTARIUM_PAGE ?? "http://127.0.0.1:8080/";
+
+test("a write succeeds after the leader's crash", async ({ onTestFailed }) => {
+  await init();
+  const sim = new Simulation({ seed: 1 });
+  onTestFailed(() => console.error(PAGE + sim.toURL()));
+  sim.runUntil(() => sim.leader !== null, { throws: true });
+  sim.crash(Number(sim.leader));
+  const write = sim.write("x", "1");
+  sim.runUntil(() => write.done, { throws: true });
+  expect(write.status.type).toBe("committed");
+});

@@ -1,0 +1,2 @@
+import type { Storage } from "../node.js";
+export function fileStorage(folder: string): Storage;

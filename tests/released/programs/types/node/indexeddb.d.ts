@@ -1,0 +1,2 @@
+import type { Storage } from "../node.js";
+export function indexedDBStorage(name: string): Promise<Storage>;
