@@ -21,6 +21,7 @@ jobs:
         options:
           - --slow --only clippy,doc,msrv,peers
           - --slow --only native,swarm
+          - --slow --only semver,projects
           # With --all, the quick files also run on the release builds.
           - --all --only npm,environments
           - --all --only page,site,weight,browser
@@ -28,6 +29,9 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
+        with:
+          # The steps `semver` and `projects` need the commit of the last release.
+          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version: 20

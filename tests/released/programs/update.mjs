@@ -2,7 +2,7 @@
 //
 //   node tests/released/programs/update.mjs COMMIT PACKAGE
 //
-// PACKAGE is the folder of the release's built npm package, because the build generates most of the types.
+// PACKAGE is the folder of the release's installed npm package, because the build generates most of the types.
 
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

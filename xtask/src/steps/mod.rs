@@ -3,7 +3,9 @@
 //! The steps for Rust run beside those for the web, because each side often uses only one core.
 
 mod javascript;
+mod last_release;
 mod rust;
+mod semver;
 mod step;
 mod summary;
 mod swarm;

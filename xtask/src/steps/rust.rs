@@ -26,7 +26,7 @@ const WEB: &str = "--package raftarium-ui --package raftarium-js --package rafta
                    --package raftarium-explain-js --package raftarium-check-js \
                    --package raftarium-bench --package raftarium-bench-world --lib --bin raftarium-ui --examples";
 /// The packages that plain `cargo test` selects.
-const PUBLISHED: &str = "raftarium raftarium-cli raftarium-core raftarium-crdt raftarium-flight raftarium-observe \
+pub(super) const PUBLISHED: &str = "raftarium raftarium-cli raftarium-core raftarium-crdt raftarium-flight raftarium-observe \
                          raftarium-ops raftarium-secure raftarium-sim";
 /// Optimizes our libraries. Third-party crates keep their settings.
 const OPTIMIZED: &str = "--config .cargo/optimized.toml";

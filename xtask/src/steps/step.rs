@@ -5,7 +5,7 @@ use std::fmt;
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
-use super::{javascript, rust, swarm, weight};
+use super::{javascript, last_release, rust, semver, swarm, weight};
 use crate::cli::{BuildOptions, TestOptions};
 use crate::error::Result;
 use crate::site;
@@ -29,6 +29,10 @@ pub(crate) enum Step {
     Msrv,
     /// The benchmark's programs for other Raft libraries compile
     Peers,
+    /// The crates differ from the last release only as intended
+    Semver,
+    /// The example projects of the last release run with today's crates
+    Projects,
     /// The fuzzer: a few seeds from the commit, and with --slow a new range for 90 seconds
     Swarm,
     // The builds come first, because they use only one core. The first step builds the package.
@@ -76,7 +80,14 @@ impl Step {
     pub(super) fn parts(self) -> &'static [Part] {
         match self {
             Self::Fmt | Self::NoStd | Self::Scripts | Self::Serve => &[Part::Quick],
-            Self::Doc | Self::Msrv | Self::Peers | Self::Site | Self::Weight | Self::Environments => &[Part::Slow],
+            Self::Doc
+            | Self::Msrv
+            | Self::Peers
+            | Self::Semver
+            | Self::Projects
+            | Self::Site
+            | Self::Weight
+            | Self::Environments => &[Part::Slow],
             Self::Clippy | Self::Native | Self::Swarm | Self::Page | Self::Npm | Self::Browser => {
                 &[Part::Quick, Part::Slow]
             }
@@ -118,6 +129,8 @@ impl Step {
             Self::Doc => rust::documentation(),
             Self::Msrv => rust::oldest(tools),
             Self::Peers => rust::peers(tools),
+            Self::Semver => semver::check(tools),
+            Self::Projects => last_release::projects(),
             Self::Swarm => swarm::run(part),
             Self::Page => match profile {
                 Profile::Debug => site::build_for_tests(tools),

@@ -104,6 +104,13 @@ impl Tools {
         oldest_rust::find_or_install(&self.folder, version)
     }
 
+    /// Provides `cargo-semver-checks`, and returns a command that runs it.
+    pub(crate) fn semver_checks(&mut self) -> Result<Command> {
+        let program = Program::semver_checks();
+        self.need(&program)?;
+        Ok(self.command(program.name))
+    }
+
     /// Whether this machine has libclang.
     pub(crate) fn has_libclang(&self) -> bool {
         env::var_os("LIBCLANG_PATH").is_some() || Path::new("/usr/share/doc/libclang-dev").is_dir()
@@ -115,13 +122,7 @@ impl Tools {
         let folders = self.path.iter().cloned().chain(env::split_paths(&inherited));
         let path = env::join_paths(folders)
             .map_err(|_| Error::Repository("a folder for PATH has a character that PATH cannot contain".to_owned()))?;
-        // Search here, because `Command` searches the PATH of this process, not the one of the child.
-        let found = self
-            .path
-            .iter()
-            .map(|folder| folder.join(program).with_extension(env::consts::EXE_EXTENSION))
-            .find(|file| file.is_file());
-        let mut command = Command::new(found.unwrap_or_else(|| program.into()));
+        let mut command = self.command(program);
         command.env("PATH", path);
         // Each value but the empty one turns colours off, and Trunk 0.21 accepts only `true` and `false`.
         match env::var_os("NO_COLOR") {
@@ -134,6 +135,17 @@ impl Tools {
         // Only for wasm: Trunk also runs native programs, which should not be compiled again.
         command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", self.without_our_paths());
         Ok(command)
+    }
+
+    /// Returns a command that runs `program`, from these tools if they have it.
+    fn command(&self, program: &str) -> Command {
+        // Search here, because `Command` searches the PATH of this process, not the one of the child.
+        let found = self
+            .path
+            .iter()
+            .map(|folder| folder.join(program).with_extension(env::consts::EXE_EXTENSION))
+            .find(|file| file.is_file());
+        Command::new(found.unwrap_or_else(|| program.into()))
     }
 
     /// Returns flags that keep the folders of this machine out of the output. Panics name their source files. Cargo

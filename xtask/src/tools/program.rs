@@ -1,4 +1,4 @@
-//! The programs that build the page and the npm package.
+//! The programs that build the page and the npm package, and the program that compares the crates with a release.
 //!
 //! They come from the package registries, which every machine that builds this repository can reach.
 
@@ -66,6 +66,13 @@ impl Program {
             version: pinned.trim_start_matches("version_").to_owned(),
             registry: Registry::Npm { package: "binaryen" },
         })
+    }
+
+    /// `cargo-semver-checks`. It reads the output of rustdoc, so a newer compiler can need a newer version.
+    pub(super) fn semver_checks() -> Self {
+        let name = "cargo-semver-checks";
+        let registry = Registry::Crates { package: name, options: &["--locked"], minutes: 15 };
+        Self { name, project: name, version: "0.51.0".to_owned(), registry }
     }
 
     /// Returns the name of the program's folder among the tools.
