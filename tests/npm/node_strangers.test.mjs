@@ -152,19 +152,6 @@ test("a silent connection is replaced", async (t) => {
   await until("a new connection carries messages", () => (send(2), received.includes(2)));
 });
 
-test("a server without receipts gets messages, and sends them", async (t) => {
-  const got = [];
-  const old = new WebSocketServer({ host: "127.0.0.1", port: 0 }).on("connection", (socket) => socket.on("message", (data) => got.push(data)));
-  await once(old, "listening");
-  t.after(() => (old.clients.forEach((client) => client.terminate()), old.close()));
-  const send = sender(t, old.address().port, { secret: null });
-  await until("the message arrives", () => (send(1), got.some((data) => data[0] === 1)));
-  const { port, received } = await listen(t, { secret: null });
-  const socket = new WebSocket(`ws://127.0.0.1:${port}`).on("open", () => socket.send(BYTE));
-  socket.on("message", () => assert.fail("it has asked for no receipts"));
-  await until("its message arrives", () => received.includes(1));
-});
-
 test("mistakes in the set-up get one warning each", async (t) => {
   const warn = t.mock.method(console, "warn", () => {});
   const options = { peers: { 2: "127.0.0.1:9", two: "ws://a" }, origins: ["https://a.example/"], secrett: SECRET, secret: null, receive() {}, WebSocket };

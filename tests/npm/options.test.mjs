@@ -1,4 +1,4 @@
-// No function ignores a wrong option silently. It refuses the call, or it warns for the sake of released programs.
+// No function ignores a wrong option silently. It refuses the call, or it warns.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -5,7 +5,7 @@
 // So the first start stores the initial state, which serves as the snapshot until the server takes a regular one.
 //
 // The start also tries `snapshot` and `restore`, because a mistake would otherwise show only after thousands of commands.
-// A program without the option `firstStart` may predate this trial. It gets warnings in place of errors, and no unnecessary
+// A program without the option `firstStart` gets warnings in place of errors, and no unnecessary
 // call of `restore`, which could harm its state.
 
 import { RaftariumError } from "../shell/error.js";

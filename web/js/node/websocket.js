@@ -1,7 +1,7 @@
 // @ts-check
 // Carries the messages of a RaftNode over WebSockets. Each server sends over the connections that it has opened.
 //
-// An empty message asks for receipts, and each receipt is an empty message, too. Servers of version 0.1.0 ignore it.
+// A connection begins with an empty message, which asks for the first receipt. Each receipt is an empty message, too.
 
 import { RaftariumError } from "../shell/error.js";
 import { warn, warnOfUnknownOptions } from "../shell/warn.js";
@@ -15,7 +15,6 @@ import { handshake } from "./handshake.js";
  * @property {number} began
  * @property {number} pause
  * @property {number} unheard The time of the first message without a receipt, or `Infinity`.
- * @property {boolean} hasReceipts Whether this server has ever sent a receipt.
  * @property {Uint8Array[]} waiting
  */
 
@@ -24,8 +23,6 @@ const OPEN = 1;
 const [PAUSE_MIN, PAUSE_MAX, TIMEOUT] = [25, 1_000, 5_000];
 /** The delay of a receipt, in milliseconds. It covers all messages until then. */
 const RECEIPT_DELAY = 200;
-/** The number of timeouts for which a server may be silent if it has never sent a receipt. */
-const PATIENCE = 6;
 /** The time after which an accepted connection without messages may be closed, in milliseconds. */
 const IDLE_MAX = 600_000;
 /** The number of messages that wait for a new connection. */
@@ -60,7 +57,7 @@ function check(options) {
     const allowed = `a text with at least ${SECRET_MIN} characters, or null`;
     throw invalid(`secret must be ${allowed}`, typeof secret, allowed);
   }
-  // Earlier programs may rely on these, so they are no errors.
+  // A server can run with these settings, so they are no errors.
   if (secret === undefined) warn("without a `secret`, everyone who reaches this server can change its data. `secret: null` ends this warning.");
   warnOfUnknownOptions("the transport", options, OPTIONS);
   for (const [id, url] of Object.entries(peers)) {
@@ -131,7 +128,7 @@ export function webSocketTransport(options) {
   /** @param {Socket} socket @param {Upgrade} [request] */
   function accept(socket, request) {
     for (const [other, last] of sockets) if (performance.now() - last > IDLE_MAX) drop(other);
-    let [wantsReceipts, owes] = [false, false];
+    let owes = false;
     const receipt = () => {
       owes = false;
       if (socket.readyState === OPEN) safely(() => socket.send(EMPTY));
@@ -140,10 +137,9 @@ export function webSocketTransport(options) {
       heard(data) {
         if (typeof data === "string") return refuse(socket, "it has sent a text");
         sockets.set(socket, performance.now());
-        wantsReceipts ||= data.byteLength === 0;
         if (data.byteLength === 0) return receipt();
-        if (wantsReceipts && !owes) later(receipt, RECEIPT_DELAY);
-        owes = wantsReceipts;
+        if (!owes) later(receipt, RECEIPT_DELAY);
+        owes = true;
         return receive(data);
       },
     });
@@ -154,10 +150,10 @@ export function webSocketTransport(options) {
     if (origin && !origins.includes(origin)) refuse(socket, `it comes from a web page of ${JSON.stringify(origin)}, which is not in \`origins\``);
   }
 
-  /** @param {string} url @param {number} pause @param {boolean} hasReceipts */
-  function connect(url, pause, hasReceipts) {
+  /** @param {string} url @param {number} pause */
+  function connect(url, pause) {
     /** @type {Line} */
-    const line = { isReady: false, began: performance.now(), pause, unheard: Infinity, hasReceipts, waiting: [] };
+    const line = { isReady: false, began: performance.now(), pause, unheard: Infinity, waiting: [] };
     lines.set(url, line);
     const socket = (line.socket = new WebSocket(url));
     watch(socket, "call", {
@@ -168,7 +164,6 @@ export function webSocketTransport(options) {
       heard(data) {
         if (typeof data === "string") return refuse(socket, `${url} asks for a secret`);
         line.unheard = Infinity;
-        line.hasReceipts ||= data.byteLength === 0;
         return data.byteLength > 0 && receive(data);
       },
     });
@@ -181,16 +176,16 @@ export function webSocketTransport(options) {
       const [url, now] = [peers[to], performance.now()];
       if (isClosed) return;
       if (!url) throw invalid(`peers has no URL for server ${to}`, to);
-      let line = lines.get(url) ?? connect(url, PAUSE_MIN, false);
-      const { socket, isReady, began, pause, hasReceipts } = line;
+      let line = lines.get(url) ?? connect(url, PAUSE_MIN);
+      const { socket, isReady, began, pause } = line;
       const isAlive = socket !== undefined && sockets.has(socket) && socket.readyState <= OPEN;
-      if (isAlive && isReady && socket.bufferedAmount < BUFFER_MAX && now - line.unheard < timeout * (hasReceipts ? 1 : PATIENCE)) {
+      if (isAlive && isReady && socket.bufferedAmount < BUFFER_MAX && now - line.unheard < timeout) {
         line.unheard = Math.min(line.unheard, now);
         return socket.send(message);
       }
       if (now - began >= (isAlive && !isReady ? timeout : pause)) {
         if (socket) drop(socket);
-        line = connect(url, Math.min(2 * pause, PAUSE_MAX), hasReceipts);
+        line = connect(url, Math.min(2 * pause, PAUSE_MAX));
       }
       if (line.waiting.push(message) > WAITING_MAX) line.waiting.shift();
     },

@@ -14,8 +14,8 @@ export function warn(text) {
 }
 
 /**
- * Warns about each unknown option, and about a value such as a number in place of the options. Earlier programs may
- * pass both, so they are no errors.
+ * Warns about each unknown option, and about a value such as a number in place of the options. The manual
+ * lists the functions that warn instead of throwing.
  *
  * @param {string} owner The function that takes the options.
  * @param {unknown} options
