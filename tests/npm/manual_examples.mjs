@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { after, test } from "node:test";
 
@@ -12,10 +12,10 @@ import { codeBlocks, repository } from "./harness.mjs";
 import { solutionOf } from "./own_rafts.mjs";
 import { LIMIT } from "./until.mjs";
 
-const contents = (file) => `(await import("node:fs")).readFileSync(${JSON.stringify(path.join(repository, file))}, "utf8")`;
+const contents = (/** @type {string} */ file) => `(await import("node:fs")).readFileSync(${JSON.stringify(path.join(repository, file))}, "utf8")`;
 const log = JSON.stringify('{"level":"info","ts":"2026-01-01T00:00:00.000Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"a1 became leader at term 2"}\n');
 
-/** The code that the text around an example assumes. */
+/** The code that the text around an example assumes. @type {[RegExp, string][]} */
 const BEFORE = [
   [/\b(sim|Simulation)\b/, 'import { init, Simulation } from "raftarium"; await init();'],
   [/^sim\./m, "const sim = new Simulation({ seed: 42 });"],
@@ -37,7 +37,7 @@ const CLUSTER = `import { RaftNode } from "raftarium/node";
   const node = nodes[0]!;
   while (node.role !== "leader") await new Promise((resolve) => setTimeout(resolve, 10));`;
 
-/** Returns an example as a complete program. */
+/** Returns an example as a complete program. @param {string} code */
 function whole(code) {
   if (code.startsWith("await node.")) return `${CLUSTER}\n${code}`;
   const before = code.includes("import { init") ? [] : BEFORE.filter(([form]) => form.test(code));
@@ -47,7 +47,7 @@ function whole(code) {
 /** The reader's own Raft, which an example of `docs/build.md` imports. It has no types. */
 const OWN_RAFT = `import { Server } from "raftarium/testing";\n${solutionOf(7)}\nexport { Raft };`;
 
-/** Adds the tests for the examples in these Markdown files. */
+/** Adds the tests for the examples in these Markdown files. @param {string[]} manuals */
 export function testExamples(manuals) {
   const folder = mkdtempSync(path.join(import.meta.dirname, "manual-"));
   after(() => rmSync(folder, { recursive: true }));
@@ -72,7 +72,7 @@ export function testExamples(manuals) {
 
   // `readme.test.mjs` runs the example of a server, which never ends.
   for (const { code, start } of examples.filter((example) => !example.code.includes("fileStorage"))) {
-    test(`the example with \`${start.slice(0, 50)}\` runs`, () => {
+    test(`the example with \`${start?.slice(0, 50)}\` runs`, () => {
       // The timers of a cluster would keep the process alive.
       const end = code.includes("RaftNode") ? "process.exit(0);" : "";
       const script = ts.transpile(`${code}\n${end}`, { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ES2022 });
