@@ -1,5 +1,5 @@
 // Calls that the types must refuse. `types.test.mjs` checks this file, but does not run it.
-// The programs in `tests/released/types` have the valid calls.
+// The examples of the manuals have the valid calls.
 
 import { ask, RaftariumError, Simulation } from "raftarium";
 import { RaftNode, type Storage } from "raftarium/node";
