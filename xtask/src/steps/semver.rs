@@ -87,7 +87,8 @@ struct Intended<'a> {
 
 impl Intended<'_> {
     fn covers(&self, difference: &Difference) -> bool {
-        self.places.iter().any(|place| difference.is_in(place)) && self.name.is_none_or(|name| difference.names(name))
+        self.places.iter().any(|place| difference.is_in(place))
+            && self.name.is_none_or(|name| name.split("::").all(|part| difference.names(part)))
     }
 }
 
@@ -150,7 +151,7 @@ Failed in:
         let missing = "not in the list: function_missing: function raftarium_sim::story::tell, previously in file \
                        /old/sim/src/words/story/mod.rs:12";
         let cases: [(&str, &[&str]); 6] = [
-            ("sim/src/words/ tell", &[]),
+            ("sim/src/words/ story::tell", &[]),
             ("", &[missing]),
             ("sim/src/words/ tell told", &["no longer needed: told in sim/src/words/"]),
             ("sim/src/words/ tell\ncore/src/", &["no longer needed: all in core/src/"]),
