@@ -75,7 +75,7 @@ skipped in native: 1 slow tests
 skipped in msrv: Rust 1.89, because it is missing
 skipped: browser, because page failed
 left for `cargo xtask test`: fmt, clippy, no-std, swarm, scripts, serve, npm
-left for `cargo xtask test --slow`: clippy, native, doc, peers, swarm, page, site, weight, npm, environments, browser
+left for `cargo xtask test --slow`: clippy, native, doc, peers, semver, projects, swarm, page, site, weight, npm, environments, browser
 3 passed, 2 failed
 ";
         assert_eq!(of(&plan_of("--only native,msrv,page,browser"), &outcomes), expected);
