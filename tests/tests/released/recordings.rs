@@ -95,11 +95,15 @@ fn line_of(scenes: &[&Scene], names: &[String]) -> Value {
 
 #[test]
 fn released_messages_break_the_same_rule() {
-    // Each report has a recording of the same name.
-    for name in &samples("data/messages/*.json") {
-        let mut then: Value = from_str(&text(name)).expect("JSON");
+    let reports = samples("data/messages/*.json");
+    for name in &samples("data/messages/*.jsonl") {
+        let now = report("check", name);
+
+        // The release's report has the name of its recording. One recording has none.
+        let Some(saved) = reports.iter().find(|saved| name.starts_with(*saved)) else { continue };
+        let mut then: Value = from_str(&text(saved)).expect("JSON");
         remove(&mut then, &["file", "notes", "unchecked"]);
         remove(&mut then["broken"][0], &["story", "harm", "calls"]);
-        assert_whole(name, &then, &report("check", &format!("{name}l")));
+        assert_whole(name, &then, &now);
     }
 }
