@@ -162,7 +162,12 @@ impl Log {
             parts.sort_by_key(|part| part.first().map(|record| record.at));
             writer.records.all = parts.into_iter().flatten().collect();
         }
-        self.writers.sort_by_key(|writer| writer.is_unknown);
+
+        // The one unknown writer comes last. Each use of `sort` would add kilobytes to the download.
+        if let Some(index) = self.writers.iter().position(|writer| writer.is_unknown) {
+            let unknown = self.writers.remove(index);
+            self.writers.push(unknown);
+        }
 
         if self.reading.lacks_mark {
             self.odd = vec![format!("({MissingMark}.)")];
