@@ -4,17 +4,23 @@
 extern crate alloc;
 
 // These folders are layers, and code uses only lower ones. `tests/tests/layers.rs` lists them in order.
+#[cfg(feature = "lessons")]
+mod attacks;
 mod checks;
+mod explanations;
 mod files;
+#[cfg(feature = "lessons")]
+mod library;
 mod model;
 pub mod outlook;
+mod pictures;
 #[cfg(feature = "lessons")]
 pub mod practice;
+pub mod story;
 pub mod swarm;
 pub mod timeline;
 mod trial;
 pub mod whiteboard;
-mod words;
 mod world;
 
 pub use raftarium_core as core;
@@ -22,17 +28,16 @@ pub use raftarium_flight as flight;
 pub use raftarium_ops as ops;
 
 pub use checks::linear;
-#[doc(hidden)]
-pub use files::notation;
-#[cfg(feature = "lessons")]
-#[doc(hidden)]
-pub use files::questions;
+pub use explanations::{figure, hindsight, why};
 pub use files::share::likeness::{Comparison, Likeness};
 pub use files::share::{ShareError, Shared};
 pub use files::stored::Stored;
-pub use files::{chart, scenario, share};
+pub use files::{scenario, share};
 #[cfg(feature = "lessons")]
-pub use files::{gallery, levels};
+pub use library::gallery;
+#[cfg(feature = "lessons")]
+#[doc(hidden)]
+pub use library::questions;
 pub use model::address::{Address, ClientId};
 pub use model::attack::{Attack, Protection};
 pub use model::command::{Command, OPS_MAX, Pace, PacketAct, Timed};
@@ -57,6 +62,11 @@ pub use model::setup::{CERTAIN_PPM, CLIENTS_MAX, DURATION_MAX, SERVERS_MAX, Setu
 pub use model::trace::{LossReason, Record, RecordId, TraceEvent, TraceHash};
 #[doc(hidden)]
 pub use model::{paper, reason};
+pub use pictures::chart;
+#[doc(hidden)]
+pub use pictures::notation;
+#[doc(hidden)]
+pub use pictures::stage;
 pub use timeline::compare::{self, Difference, DifferenceError, Lockstep, Parting};
 pub use timeline::{
     BRANCH_NAME_MAX, BUDGET, BUDGET_MIN, BranchError, BranchId, BranchInfo, Memory, Replay, Timeline, UnknownRecord,
@@ -64,9 +74,6 @@ pub use timeline::{
 pub use trial::ending::{Demand, Ending, RECOVERY_TIMEOUTS, SlowLinks};
 pub use trial::shrink::{Shrunk, shrink, shrink_by};
 pub use trial::{Broken, Finding, Missing, Trial, Verdict};
-#[doc(hidden)]
-pub use words::stage;
-pub use words::{figure, hindsight, story, why};
 pub use world::World;
 #[doc(hidden)]
 pub use world::backlog::QueueStatus;
@@ -79,3 +86,9 @@ pub use world::script::{Script, Seen};
 pub use world::view::{
     ClockView, CutView, EntryView, FollowerView, LinkView, LocalView, PacketView, PairView, ServerView, View, VoteView,
 };
+
+/// Levels of "Make it lie": a cluster with one rule switched off, in which people try to lose a confirmed write.
+#[cfg(feature = "lessons")]
+pub mod levels {
+    pub use crate::attacks::*;
+}

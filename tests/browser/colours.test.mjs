@@ -79,7 +79,7 @@ test("the element and the saved pictures have the colours of the page", async ()
   const page = ofTerms((await read("static/styles/base.css")) + (await read("static/styles/cluster.css")));
   assert.deepEqual(ofTerms(await read("web/js/element/style.js")), page);
 
-  const [saved] = /const TERM_COLOURS[^=]*=[^;]*/.exec(await read("sim/src/files/notation/svg.rs"));
+  const [saved] = /const TERM_COLOURS[^=]*=[^;]*/.exec(await read("sim/src/pictures/notation/svg.rs"));
   assert.deepEqual(
     coloursIn(saved),
     page.map(([plain]) => plain),

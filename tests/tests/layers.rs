@@ -15,13 +15,36 @@ const LAYERS: [(&str, &[&str]); 2] = [
             "outlook",
             "trial",
             "swarm",
-            "words",
+            // A line of the story names its question, and the answers use the story's sentences.
+            "story explanations",
             "files",
+            "pictures",
+            "attacks",
+            "library",
             "whiteboard",
             "practice",
         ],
     ),
-    ("web/ui/src", &["browser widgets", "facts", "picture", "state", "common", "learn lab yours", "app", "opening"]),
+    (
+        "web/ui/src",
+        &[
+            "browser widgets",
+            "addresses",
+            "mails",
+            "progress",
+            "facts",
+            "questions",
+            "results",
+            "tasks",
+            "forms",
+            "picture",
+            "state",
+            "common",
+            "learn lab yours",
+            "app",
+            "opening",
+        ],
+    ),
 ];
 
 fn files(folder: &Path) -> Vec<PathBuf> {

@@ -1,13 +1,5 @@
-//! File formats: scenarios, shared runs and the gallery of mistakes.
+//! Reads and writes links, runs, scenarios and lessons. This layer draws nothing and searches nothing.
 
-pub mod chart;
-#[cfg(feature = "lessons")]
-pub mod gallery;
-#[cfg(feature = "lessons")]
-pub mod levels;
-pub mod notation;
-#[cfg(feature = "lessons")]
-pub mod questions;
 pub mod scenario;
 pub mod share;
 pub(crate) mod stored;

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, LogIndex, Term};
 
-use crate::files::notation::Owner;
+use crate::pictures::notation::Owner;
 use crate::whiteboard::{Board, Role, State, id_of};
 
 /// Some named values above some logs.

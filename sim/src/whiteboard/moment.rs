@@ -10,7 +10,7 @@ use super::board::{Board, Entry, INDEX_MAX, Members, SERVERS_MAX, Server, Status
 use super::changes;
 use super::read::{ReadError, command};
 #[cfg(feature = "lessons")]
-use crate::files::levels::{Compared, Decision};
+use crate::attacks::{Compared, Decision};
 use crate::model::command::Command;
 use crate::model::text::{commas, count, seconds};
 use crate::outlook::doubt::{self, Doubt};

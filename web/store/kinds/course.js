@@ -1,5 +1,5 @@
 // @ts-check
-// The progress in the course: a list of words, which `web/ui/src/facts/progress.rs` writes.
+// The progress in the course: a list of words, which `web/ui/src/progress/mod.rs` writes.
 //
 // Each word is a fact, except that an answer in the exam and its text are one fact, so that a merge can't mix two answers.
 

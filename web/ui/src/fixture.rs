@@ -11,10 +11,10 @@ use yew::LocalServerRenderer;
 use yew::prelude::*;
 
 use crate::common::library::shelf::Cards;
-use crate::facts::glossary::Glossary;
-use crate::facts::progress::number_of;
-use crate::facts::questions::Questions;
 use crate::learn::attack;
+use crate::progress::number_of;
+use crate::questions::Questions;
+use crate::widgets::glossary::Glossary;
 
 use crate::state::address::{self, Address, Asked};
 use crate::state::learn::attack::OpenedLevel;

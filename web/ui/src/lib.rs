@@ -7,23 +7,32 @@
 //! - `common`: the views that several places share, and the adapters from the state to the pictures
 //! - `state`: everything on the screen, which changes only through an `Action`
 //! - `picture`: the ring, the log table, the time bar and the step bar, which take plain data and callbacks
-//! - `facts`: data and logic without a view, such as the summaries of a run and the parser of addresses
+//! - `forms`, `tasks`, `results` and `questions`: the logic of these features, without a view
+//! - `facts`: summaries of a run
+//! - `progress`, `mails` and `addresses`: saved progress, and the parsers of mails and addresses
 //! - `widgets` and `browser`: small components, and access to the browser
 //!
 //! The page contains no protocol code. It only shows the simulation, through a `View`.
 
+mod addresses;
 mod app;
 mod browser;
 mod common;
 mod facts;
 #[cfg(test)]
 mod fixture;
+mod forms;
 mod lab;
 mod learn;
+mod mails;
 #[cfg(test)]
 mod opening;
 mod picture;
+mod progress;
+mod questions;
+mod results;
 mod state;
+mod tasks;
 mod widgets;
 mod yours;
 

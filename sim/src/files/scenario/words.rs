@@ -11,7 +11,7 @@ use super::condition::{Condition, EventKind, Fate, Number, Output, Packets, Rang
 use crate::model::crdt::Tickets;
 use crate::model::name::Name;
 use crate::model::text::subject;
-use crate::words::story::{list, packet};
+use crate::story::{list, packet};
 
 impl Condition {
     /// Returns a description without a full stop, such as `S1 is the leader`.

@@ -9,12 +9,12 @@ use raftarium_core::{
 };
 
 use super::{Form, SERVERS};
+use crate::explanations::figure::{self, Figure};
 use crate::model::naming::Naming;
 use crate::outlook::log::Log;
 use crate::practice::Misconception;
 use crate::practice::logs::length;
 use crate::whiteboard::id_of;
-use crate::words::figure::{self, Figure};
 
 /// A RequestVote or an AppendEntries.
 pub(super) struct Call {

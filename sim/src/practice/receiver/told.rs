@@ -9,7 +9,7 @@ use raftarium_core::{LogIndex, Role};
 use super::Form;
 use super::call::{Reaction, Receiver};
 use super::situation::Situation;
-use crate::files::notation::Owner;
+use crate::pictures::notation::Owner;
 use crate::practice::logs::terms;
 use crate::practice::{Look, Outcome, Picture, Row, Scene, Tile, Value};
 

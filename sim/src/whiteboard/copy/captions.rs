@@ -7,16 +7,16 @@ use alloc::vec::Vec;
 use raftarium_core::NodeId;
 
 use super::caption_of;
-use crate::files::notation::{Caption, Message, Scene};
 use crate::model::packet::PacketKind;
 use crate::model::text::list;
+use crate::pictures::notation::{Caption, Message, Scene};
+use crate::story::packet::with_article;
 use crate::whiteboard::answer::{Role, State};
 use crate::whiteboard::board::Line;
 use crate::whiteboard::names::Names;
 use crate::whiteboard::stage::Report;
 use crate::whiteboard::stage::effects::Effect;
 use crate::whiteboard::step::{Handling, Messages, Step, new_entries};
-use crate::words::story::packet::with_article;
 
 /// Returns the caption of the start. It explains why the commit index of a leader is behind the committed entries.
 pub(super) fn of_start(states: &[State], names: &Names) -> Caption {

@@ -9,8 +9,8 @@ use alloc::vec::Vec;
 use core::fmt::Write;
 
 use super::caption_of;
-use crate::files::notation::wrap::{LETTER, width_of, wrapped};
 use crate::model::address::position;
+use crate::pictures::notation::wrap::{LETTER, width_of, wrapped};
 use crate::whiteboard::Whiteboard;
 use crate::whiteboard::board::id_of;
 use crate::whiteboard::stage::Call;

@@ -7,10 +7,10 @@ use alloc::vec::Vec;
 use raftarium_core::{self as raft, LogIndex, Mistake};
 
 use super::captions;
-use crate::files::notation::{
+use crate::model::address::position;
+use crate::pictures::notation::{
     Arrow, Caption, Cell, Commitment, Moment, Owner, Picture, Row, Scene, Storage, Strip, Subject, Tile,
 };
-use crate::model::address::position;
 use crate::timeline::Timeline;
 use crate::whiteboard::answer::{self, Role, State};
 use crate::whiteboard::elections::Electorate;

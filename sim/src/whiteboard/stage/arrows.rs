@@ -8,11 +8,11 @@ use core::fmt;
 use raftarium_core::{AppendReply, Body, Message, NodeId};
 
 use super::Waiting;
+use crate::explanations::figure;
 use crate::model::address::position;
 use crate::model::order::Order;
 use crate::outlook::log::Log;
 use crate::whiteboard::board::id_of;
-use crate::words::figure;
 
 /// An arrow already shows the sender, and the whiteboard uses neither parts of snapshots nor hints.
 const HIDDEN_FIELDS: [&str; 5] = ["leaderId", "candidateId", "offset", "data", "may match up to"];

@@ -11,12 +11,12 @@ use raftarium_core::{EntryId, Event, LogIndex, Message, NodeId, Term};
 
 use super::arrows::Arrow;
 use crate::checks::Breach;
+use crate::explanations::figure::Ruling;
 use crate::model::reason::Reason;
 use crate::model::rule::Rule;
 use crate::whiteboard::answer::{Cell, Role, State};
 use crate::whiteboard::board::id_of;
 use crate::whiteboard::step::{Deed, Handling};
-use crate::words::figure::Ruling;
 
 /// The result of a step.
 #[derive(Default)]

@@ -9,6 +9,7 @@ use raftarium_core::{EntryId, HardState, LogIndex, NodeId};
 use super::arrows::Arrow;
 use super::effects::{Effect, Report};
 use super::{HEARTBEAT, Refusal, Stage, Waiting};
+use crate::explanations::figure;
 use crate::model::address::{Address, ClientId, position};
 use crate::model::command::{Command, PacketAct};
 use crate::model::disk::DiskSettings;
@@ -16,7 +17,6 @@ use crate::model::op::Op;
 use crate::model::text::count;
 use crate::whiteboard::board::INDEX_MAX;
 use crate::whiteboard::step::{Deed, Handling, Messages};
-use crate::words::figure;
 
 /// Steps can append entries after the longest log that a board can have.
 const LENGTH_MAX: u64 = INDEX_MAX + 50;

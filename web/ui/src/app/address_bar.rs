@@ -107,7 +107,7 @@ impl Written {
         let link = state.link(state.time_of_link().filter(|_| !state.playback.playing));
         if let Err(error) = &link {
             let text = format!("The address bar has no link to this run: {error}.");
-            dispatch.emit(NoticeAction::Complain(About::Address, text).into());
+            dispatch.emit(NoticeAction::ShowError(About::Address, text).into());
             if self.stop == Some(here) {
                 return false;
             }
@@ -135,7 +135,7 @@ impl Written {
         let warning = saved::save(state, &self.link).err().and_then(|unsaved| unsaved.warning(state));
         if let Some(warning) = warning.filter(|_| self.warned != self.stop) {
             self.warned = self.stop;
-            dispatch.emit(NoticeAction::Complain(About::Command, warning.to_owned()).into());
+            dispatch.emit(NoticeAction::ShowError(About::Command, warning.to_owned()).into());
         }
     }
 }

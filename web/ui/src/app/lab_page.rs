@@ -34,7 +34,7 @@ pub(super) fn header(dispatch: &Dispatch, state: &State, lab: &Lab) -> Html {
                 told={lab.told.as_ref().map(|told| AttrValue::from(told.lesson.title.clone()))}
                 note={lab.note.clone()}
                 voice={state.visitor.voice}
-                ease={state.visitor.ease}
+                accessibility={state.visitor.accessibility}
             />
             if state.visitor.is_welcomed() {
                 <Welcome />

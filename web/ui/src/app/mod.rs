@@ -49,7 +49,6 @@ use crate::common::library::files::use_wanted;
 use crate::common::paste::use_paste;
 use crate::common::questions::{AnswerBar, ShownAnswer};
 use crate::common::share::use_drop;
-use crate::facts::progress::Progress;
 use crate::lab::actions::press::Presses;
 use crate::lab::actions::{Palette, VerbMenu};
 use crate::lab::whiteboard::WhiteboardView;
@@ -61,6 +60,7 @@ use crate::learn::lesson::Lesson;
 use crate::learn::lesson::bar::LessonBar;
 use crate::learn::lesson::result::ExamResult;
 use crate::learn::tour;
+use crate::progress::Progress;
 use crate::state::learn::lesson::Learning;
 use crate::state::learn::questions::Answered;
 use crate::state::{
@@ -233,7 +233,7 @@ fn Unseen(props: &UnseenProps) -> Html {
     use_paste(&dispatch);
     use_wanted(&props.wanted, &dispatch);
     use_remember(props.settings, &props.progress);
-    use_ease(&dispatch);
+    use_accessibility(&dispatch);
     html! { <Announcer news={Rc::clone(&props.news)} label={&props.news_label} /> }
 }
 
@@ -279,10 +279,11 @@ fn use_keys(dispatch: &Dispatch) {
 
 /// Follows the system's setting for reduced motion.
 #[hook]
-fn use_ease(dispatch: &Dispatch) {
+fn use_accessibility(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
-        let listener = wishes::listen(move || dispatch.emit(VisitorAction::SetEase(wishes::ease()).into()));
+        let listener =
+            wishes::listen(move || dispatch.emit(VisitorAction::SetAccessibility(wishes::accessibility()).into()));
         move || drop(listener)
     });
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::app::wishes;
 use crate::browser::{storage, theme};
 use crate::state::news::Voice;
-use crate::state::{Ease, VisitorAction, use_dispatch};
+use crate::state::{Accessibility, VisitorAction, use_dispatch};
 use crate::widgets::choice::Choice;
 
 /// A setting that is on or off. "Build" has these, too, and finds them by their names.
@@ -44,7 +44,7 @@ pub(crate) fn work_item() -> Html {
 pub(crate) struct Props {
     /// The events that screen readers announce.
     pub(crate) voice: Voice,
-    pub(crate) ease: Ease,
+    pub(crate) accessibility: Accessibility,
 }
 
 /// The content of the panel with the page's settings. The browser stores all of them.
@@ -61,10 +61,10 @@ pub(crate) fn PageSettings(props: &Props) -> Html {
         })
     };
     let enlarge = {
-        let (dispatch, large) = (dispatch.clone(), props.ease.large);
+        let (dispatch, large) = (dispatch.clone(), props.accessibility.large);
         Callback::from(move |_: Event| {
             wishes::set_large(!large);
-            dispatch.emit(VisitorAction::SetEase(wishes::ease()).into());
+            dispatch.emit(VisitorAction::SetAccessibility(wishes::accessibility()).into());
         })
     };
     let choose_voice = Callback::from(move |name: String| {
@@ -77,7 +77,7 @@ pub(crate) fn PageSettings(props: &Props) -> Html {
     html! {
         <>
             { DARK.checkbox(*dark, toggle(&dark, theme::set_dark)) }
-            { LARGE.checkbox(props.ease.large, enlarge) }
+            { LARGE.checkbox(props.accessibility.large, enlarge) }
             { LETTERS.checkbox(*letters, toggle(&letters, wishes::set_letter_keys)) }
             <div class="row">
                 <label for="voice">{ "Screen readers say" }</label>

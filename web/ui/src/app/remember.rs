@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use crate::app::wishes;
 use crate::browser::{location, on_event, storage, window};
-use crate::facts::progress::Progress;
-use crate::facts::tasks::Task;
+use crate::progress::Progress;
 use crate::state::{Settings, State, VisitorAction, latest, use_dispatch};
+use crate::tasks::Task;
 
 const SETTINGS: &str = "raftarium-settings";
 const LAST: &str = "raftarium-last-run";

@@ -73,7 +73,7 @@ fn save(what: What, dispatch: &Dispatch, state: &State) {
         What::Scenario => match state.scenario() {
             Ok(scenario) => save_text(dispatch, "The scenario", &format!("raftarium-{seed}-scenario.json"), &scenario),
             Err(error) => dispatch.emit(
-                NoticeAction::Complain(About::Command, format!("This run cannot become a scenario: {error}.")).into(),
+                NoticeAction::ShowError(About::Command, format!("This run cannot become a scenario: {error}.")).into(),
             ),
         },
         What::Trace => {

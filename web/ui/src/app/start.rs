@@ -26,7 +26,7 @@ pub(crate) fn first_state() -> State {
     }
 
     state.visitor.voice = wishes::voice();
-    state.visitor.ease = wishes::ease();
+    state.visitor.accessibility = wishes::accessibility();
 
     // The lab puts its run into the address bar, so a reload during the first visit looks like a link.
     let progress = wishes::progress();

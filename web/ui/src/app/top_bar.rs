@@ -12,7 +12,7 @@ use crate::common::share::share;
 use crate::lab::menus::cluster_menu;
 use crate::state::learn::lesson::Turn;
 use crate::state::news::Voice;
-use crate::state::{Ease, Offer, OpenAction, PanelAction, PlaceAction, on, use_dispatch};
+use crate::state::{Accessibility, Offer, OpenAction, PanelAction, PlaceAction, on, use_dispatch};
 use crate::widgets::drop::drop_down;
 use crate::widgets::icon::{Picture, icon};
 
@@ -25,14 +25,14 @@ pub(crate) struct Props {
     /// The note in the links to this run.
     pub(crate) note: AttrValue,
     pub(crate) voice: Voice,
-    pub(crate) ease: Ease,
+    pub(crate) accessibility: Accessibility,
 }
 
 /// The name of the page, and the main buttons.
 #[component]
 pub(crate) fn TopBar(props: &Props) -> Html {
     let dispatch = use_dispatch();
-    let settings = html! { <PageSettings voice={props.voice} ease={props.ease} /> };
+    let settings = html! { <PageSettings voice={props.voice} accessibility={props.accessibility} /> };
     let sharing = html! { <>{ note_field(&dispatch, &props.note) }{ share(&dispatch) }</> };
     html! {
         <header class="bar lab-bar">

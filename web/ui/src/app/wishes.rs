@@ -1,8 +1,8 @@
 //! Personal settings, stored in the browser.
 
 use crate::browser::{REDUCED_MOTION, document, on_event, prefers_reduced_motion, shape, storage, window};
-use crate::facts::progress::Progress;
-use crate::state::Ease;
+use crate::progress::Progress;
+use crate::state::Accessibility;
 use crate::state::news::Voice;
 use crate::state::visitor::COURSE;
 use gloo_events::EventListener;
@@ -27,8 +27,8 @@ pub(crate) fn progress() -> Option<Progress> {
 }
 
 /// Returns the current accessibility settings.
-pub(crate) fn ease() -> Ease {
-    Ease { still: prefers_reduced_motion(), large: shape::shape().large }
+pub(crate) fn accessibility() -> Accessibility {
+    Accessibility { still: prefers_reduced_motion(), large: shape::shape().large }
 }
 
 /// Calls `hear` when the system turns reduced motion on or off.

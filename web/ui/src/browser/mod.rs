@@ -4,6 +4,7 @@ pub(crate) mod black_box;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
 pub(crate) mod fetch;
+pub(crate) mod file_kind;
 pub(crate) mod files;
 pub(crate) mod focus;
 pub(crate) mod folders;

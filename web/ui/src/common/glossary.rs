@@ -11,7 +11,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::fetch;
-use crate::facts::glossary::Glossary;
+use crate::widgets::glossary::Glossary;
 
 /// The files with the English definitions. Each term is in only one of them.
 const TOUR_TERMS: &str = "tour/en.json";

@@ -32,7 +32,7 @@ pub(crate) fn use_ring_and_logs(state: &State, calm: &State) -> RingAndLogs {
             setup={Rc::clone(&state.run.setup)}
             selection={state.selection()}
             pointed={state.panels.pointed}
-            ease={state.visitor.ease}
+            accessibility={state.visitor.accessibility}
             is_playing={state.playback.playing}
             {mistaken}
             learning={learning.clone()}

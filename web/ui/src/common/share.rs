@@ -10,11 +10,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::addresses::Route;
+use crate::browser::file_kind::{FileKind, START_BYTES};
 use crate::browser::location::for_others;
 use crate::browser::{clipboard, document, element, files, folders, location, on_event, storage, window};
-use crate::facts::file_kind::{FileKind, START_BYTES};
-use crate::facts::results::class::file_as_text;
-use crate::facts::route::Route;
+use crate::results::class::file_as_text;
 use crate::state::address::{AHEAD_MAX, Parsed, parse_file};
 use crate::state::foreign::Request;
 use crate::state::learn::attack::OpenedLevel;
@@ -101,12 +101,12 @@ pub(crate) fn open_file(dispatch: &Dispatch, panel: &'static str) -> Html {
 pub(crate) fn with_link(dispatch: &Dispatch, act: fn(&Dispatch, &str)) {
     let state = latest();
     if state.run.with_world(World::is_recorded) {
-        return dispatch.emit(NoticeAction::Complain(About::Command, recorded::UNCHANGED.to_owned()).into());
+        return dispatch.emit(NoticeAction::ShowError(About::Command, recorded::UNCHANGED.to_owned()).into());
     }
     match state.link_to_share(state.time_of_link()) {
         Ok(link) => act(dispatch, &link),
         Err(error) => dispatch.emit(
-            NoticeAction::Complain(
+            NoticeAction::ShowError(
                 About::Command,
                 format!("This run has no link: {error}. Save it as a file instead."),
             )
@@ -131,7 +131,7 @@ fn copy(dispatch: &Dispatch, text: &str, done: &str, missed: &'static str) {
         dispatch.emit(if copied {
             NoticeAction::Tell(with_local_warning(&done)).into()
         } else {
-            NoticeAction::Complain(About::Command, missed.to_owned()).into()
+            NoticeAction::ShowError(About::Command, missed.to_owned()).into()
         });
     });
 }
@@ -180,7 +180,7 @@ pub(crate) fn present(dispatch: &Dispatch, link: &str) {
     let opened = window().open_with_url_and_target(&format!("?view=present{link}"), "_blank");
     if !matches!(opened, Ok(Some(_))) {
         let text = "The browser has blocked the new window. Allow pop-up windows for this page.";
-        dispatch.emit(NoticeAction::Complain(About::Command, text.to_owned()).into());
+        dispatch.emit(NoticeAction::ShowError(About::Command, text.to_owned()).into());
     }
 }
 
@@ -212,7 +212,7 @@ pub(crate) fn tell(dispatch: &Dispatch, what: &str, name: &str, done: bool) {
     dispatch.emit(if done {
         NoticeAction::Tell(format!("{what} was saved as {name}.")).into()
     } else {
-        NoticeAction::Complain(About::Command, format!("{what} could not be saved as {name}.")).into()
+        NoticeAction::ShowError(About::Command, format!("{what} could not be saved as {name}.")).into()
     });
 }
 
@@ -246,7 +246,7 @@ fn take_by_kinds(dispatch: &Dispatch, files: Vec<File>, kinds: &[FileKind]) {
         let dispatch = dispatch.clone();
         return files::read_bytes(files, move |read| {
             dispatch.emit(read.map_or_else(
-                |error| NoticeAction::Complain(About::Address, error).into(),
+                |error| NoticeAction::ShowError(About::Address, error).into(),
                 |files| OpenAction::OpenRecordings(files).into(),
             ));
         });
@@ -278,7 +278,7 @@ fn take_results(dispatch: &Dispatch, file: &File) {
     let name = file.name();
     files::read(file, move |text| {
         dispatch.emit(text.map_or_else(
-            |why| NoticeAction::Complain(About::Address, why).into(),
+            |why| NoticeAction::ShowError(About::Address, why).into(),
             |text| VisitorAction::AddResults(file_as_text(&name, &text)).into(),
         ))
     });
@@ -311,8 +311,8 @@ fn take(dispatch: &Dispatch, file: &File) {
             dispatch.emit(NoticeAction::Tell(format!("Opened the {what} in {name}.")).into());
         }
         _ if !is_meant_as_run(&log) => take_logs(&dispatch, vec![log.clone()]),
-        Ok(Err(error)) => dispatch.emit(NoticeAction::Complain(About::Address, format!("{name}: {error}")).into()),
-        Err(reason) => dispatch.emit(NoticeAction::Complain(About::Address, reason).into()),
+        Ok(Err(error)) => dispatch.emit(NoticeAction::ShowError(About::Address, format!("{name}: {error}")).into()),
+        Err(reason) => dispatch.emit(NoticeAction::ShowError(About::Address, reason).into()),
     });
 }
 
@@ -328,7 +328,7 @@ pub(crate) fn use_drop(dispatch: &Dispatch) {
             let dispatch = dispatch.clone();
             folders::all_dropped(&event, move |files| match files {
                 Ok(files) => take_all(&dispatch, files),
-                Err(error) => dispatch.emit(NoticeAction::Complain(About::Address, error).into()),
+                Err(error) => dispatch.emit(NoticeAction::ShowError(About::Address, error).into()),
             });
         });
         move || {

@@ -7,13 +7,13 @@ use raftarium_sim::View;
 use raftarium_sim::core::{NodeId, Term};
 use raftarium_sim::gallery::Beat;
 
-use crate::facts::tasks::{Control, Task};
 use crate::picture::primer::Primer;
 use crate::picture::ring::region::Marked;
 use crate::picture::words::Word;
 use crate::state::State;
 use crate::state::learn::lesson::{Learning, LessonState};
 use crate::state::learn::tour::Tour;
+use crate::tasks::{Control, Task};
 
 /// The way in which the pictures show a place. The default is the lab's way.
 #[derive(Default)]

@@ -1,4 +1,4 @@
-//! Facts about a run: summaries, names and forms. They are plain data, and know nothing of the page.
+//! Summaries of a run, and the names of its objects. They are plain data, and know nothing of the page.
 
 pub(crate) mod aims;
 pub(crate) mod branches;
@@ -7,11 +7,8 @@ pub(crate) mod chronicle;
 pub(crate) mod clients;
 pub(crate) mod diagram;
 pub(crate) mod digest;
-pub(crate) mod ease;
-pub(crate) mod file_kind;
 pub(crate) mod forks;
-pub(crate) mod forms;
-pub(crate) mod glossary;
+pub(crate) mod heal;
 pub(crate) mod jump;
 pub(crate) mod lives;
 pub(crate) mod mistaken;
@@ -19,20 +16,12 @@ pub(crate) mod names;
 pub(crate) mod numbering;
 pub(crate) mod overwritten;
 pub(crate) mod parting;
-pub(crate) mod path;
 pub(crate) mod pointed;
-pub(crate) mod progress;
 pub(crate) mod promise;
-pub(crate) mod questions;
 pub(crate) mod reach;
-pub(crate) mod repairs;
 pub(crate) mod request;
-pub(crate) mod results;
-pub(crate) mod route;
-pub(crate) mod saved_place;
 pub(crate) mod selection;
 pub(crate) mod side;
 pub(crate) mod sorts;
 pub(crate) mod subject;
-pub(crate) mod tasks;
 pub(crate) mod variables;

@@ -74,7 +74,7 @@ fn SeedField(props: &FieldProps) -> Html {
             dispatch.emit(match parse_seed(&given) {
                 Ok(seed) if seed == address.seed => NoticeAction::DismissNotice.into(),
                 Ok(seed) => OpenAction::Begin(Address { seed, ..address }).into(),
-                Err(error) => NoticeAction::Complain(About::Seed, error.to_string()).into(),
+                Err(error) => NoticeAction::ShowError(About::Seed, error.to_string()).into(),
             });
         })
     };
@@ -113,7 +113,7 @@ fn servers_field(dispatch: &Dispatch, address: Address) -> Html {
     let onchoose = Callback::from(move |given: String| {
         dispatch.emit(match parse_servers(&given) {
             Ok(servers) => OpenAction::Begin(Address { servers, ..address }).into(),
-            Err(error) => NoticeAction::Complain(About::Servers, error.to_string()).into(),
+            Err(error) => NoticeAction::ShowError(About::Servers, error.to_string()).into(),
         });
     });
     let text = |count: u32| AttrValue::from(count.to_string());

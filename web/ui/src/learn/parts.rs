@@ -3,8 +3,8 @@
 
 use yew::prelude::*;
 
-use crate::facts::path::Station;
-use crate::facts::progress::{EXERCISES, LESSONS};
+use crate::progress::path::Station;
+use crate::progress::{EXERCISES, LESSONS};
 
 /// The place within an attack or a task, which have no steps to count.
 pub(super) const HALFWAY: usize = 50;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::browser::clipboard;
 use crate::browser::location::for_others;
 use crate::common::share::with_local_warning;
-use crate::facts::results::{Given, Sent};
+use crate::results::{Given, Sent};
 
 const CONTAINS: &str = "The link contains your name, and the first answers that this page remembers. \
                         Only people who get it can see them.";

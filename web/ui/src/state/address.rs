@@ -10,9 +10,9 @@ use raftarium_sim::gallery::{Lesson, LessonError, LessonKind};
 use raftarium_sim::levels::{Level, MovesError};
 use raftarium_sim::{SERVERS_MAX, Setup, ShareError, Shared, Stored, share};
 
-use crate::facts::results::RESULT;
-use crate::facts::route::{self, Route};
-use crate::facts::saved_place::Edition;
+use crate::addresses::{self, Route};
+use crate::progress::saved_place::Edition;
+use crate::results::RESULT;
 use crate::state::from_build::{FROM_BUILD, PROGRAM};
 use crate::state::lab::schedule;
 use crate::state::lab::whiteboard::{Draft, WHITEBOARD};
@@ -292,7 +292,7 @@ fn open_run(route: &Route) -> Result<Asked, AddressError> {
     }
 
     let repeat = of_run.iter().copied().find(|parameter| parameter.name == "repeat");
-    let stored = Stored::from_link(&format!("#{}", route::join(of_run).trim_start_matches('&')))?;
+    let stored = Stored::from_link(&format!("#{}", addresses::join(of_run).trim_start_matches('&')))?;
     let run = &stored.shared.run;
     can_show(&run.setup)?;
 

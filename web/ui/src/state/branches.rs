@@ -142,10 +142,10 @@ mod tests {
     fn each_branch_has_its_own_actions() {
         let start = start();
         let split = |state: Rc<State>| {
-            let sheet = after(state, [PanelAction::Fill(crate::facts::forms::Form::Settings(None)).into()]);
+            let sheet = after(state, [PanelAction::Fill(crate::forms::Form::Settings(None)).into()]);
             let mut fields = sheet.panels.sheet.as_ref().expect("the form is open").fields.clone();
             let restart = fields.iter_mut().find(|field| field.id == "restart").expect("the field exists");
-            restart.value = crate::facts::forms::Value::Flag(true);
+            restart.value = crate::forms::Value::Flag(true);
             after(sheet, [RunAction::Submit(fields).into()])
         };
         let first = split(after(start, [at(1_000)]));

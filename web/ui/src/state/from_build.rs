@@ -7,7 +7,7 @@
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
-use crate::facts::route::Route;
+use crate::addresses::Route;
 
 /// The name of the route of a run. Its value is an ID.
 pub(super) const FROM_BUILD: &str = "build-run";

@@ -6,9 +6,9 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::share::text;
 use raftarium_sim::{ShareError, Stored, World};
 
-use crate::facts::route;
-use crate::facts::route::Route;
-use crate::facts::saved_place::Edition;
+use crate::addresses;
+use crate::addresses::Route;
+use crate::progress::saved_place::Edition;
 use crate::state::address::OWN;
 use crate::state::learn::lecture::{Bookmark, LecturePosition};
 use crate::state::learn::lesson::{Learning, LessonState};
@@ -106,7 +106,7 @@ impl State {
     pub(in crate::state) fn bookmark(&self) -> Option<Bookmark> {
         let seat = LecturePosition::clone(self.lectures.seat.as_ref()?);
         let own_link = if self.place.page().is_some() { None } else { self.link_of_place(None, Stored::to_link).ok() };
-        Some(Bookmark { seat, within: route::join(&Route::of_intact(&own_link.unwrap_or_default()).parameters) })
+        Some(Bookmark { seat, within: addresses::join(&Route::of_intact(&own_link.unwrap_or_default()).parameters) })
     }
 
     /// Whether the link is short, so that the address bar can change at once.

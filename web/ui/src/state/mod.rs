@@ -83,12 +83,12 @@ pub(crate) use viewpoint::Viewpoint;
 pub(crate) use visitor::{Visitor, VisitorAction};
 
 use crate::facts::aims::Aimed;
-pub(crate) use crate::facts::ease::Ease;
 pub(crate) use crate::facts::pointed::Pointed;
 pub(crate) use crate::facts::selection::{Entry, Selection};
 pub(crate) use crate::facts::side::Side;
 pub(crate) use crate::facts::subject::Subject;
 pub(crate) use crate::picture::use_side;
+pub(crate) use crate::widgets::accessibility::Accessibility;
 
 /// Everything on the screen. Cheap to clone and to compare.
 #[derive(Clone)]
@@ -155,7 +155,7 @@ impl State {
         let mut state = Self::of(timeline, playing && shared.at.is_none());
         state.run.aims = Rc::new(aims);
         if let Some(Err(error)) = with.map(|with| state.compare(with)) {
-            state.complain(About::Address, format!("The other run cannot be shown: {error}."));
+            state.show_notice(About::Address, format!("The other run cannot be shown: {error}."));
         }
         Ok(state)
     }

@@ -34,7 +34,7 @@ pub(crate) struct News {
 pub(crate) enum NoticeAction {
     /// Shows and announces a success, such as a copied link.
     Tell(String),
-    Complain(About, String),
+    ShowError(About, String),
     DismissNotice,
     /// Hides the warning that this version plays the run differently.
     DismissWarning,

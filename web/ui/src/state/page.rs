@@ -5,7 +5,7 @@ use std::rc::Rc;
 use raftarium_sim::ShareError;
 use web_sys::File;
 
-use crate::facts::route::Route;
+use crate::addresses::Route;
 use crate::state::address::AddressError;
 use crate::state::learn::lecture::LecturePosition;
 use crate::state::learn::practice::Practice;

@@ -7,7 +7,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Cause, Question};
 use raftarium_sim::{ClientId, RecordId};
 
-use crate::facts::forms::{Form, Sheet};
+use crate::forms::{Form, Sheet};
 use crate::state::learn::teaching::Teaching;
 use crate::state::{Explained, Pointed, Selection, Shelf, Side, Subject, Table};
 

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 use yew::AttrValue;
 
-use crate::facts::path::Station;
-use crate::facts::results::Given;
-use crate::facts::tasks::Task;
+use crate::progress::path::Station;
+use crate::results::Given;
 use crate::state::history::{StopId, Undone};
 use crate::state::learn::attack::{Attack, AttackAction};
 use crate::state::learn::lesson::{Learning, LessonState, Turn};
 use crate::state::learn::practice::Practice;
 use crate::state::page::Page;
+use crate::tasks::Task;
 
 /// A place of the page, with the data that exists only there.
 #[derive(Clone)]

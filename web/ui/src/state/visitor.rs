@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::AttrValue;
 
 use crate::browser::storage;
-use crate::facts::ease::Ease;
-use crate::facts::progress::Progress;
+use crate::progress::Progress;
 use crate::state::news::Voice;
+use crate::widgets::accessibility::Accessibility;
 
 /// The key of the progress in the store.
 pub(crate) const COURSE: &str = "raftarium-course";
@@ -17,7 +17,7 @@ pub(crate) const COURSE: &str = "raftarium-course";
 pub(crate) struct Visitor {
     /// Which events a screen reader announces.
     pub(crate) voice: Voice,
-    pub(crate) ease: Ease,
+    pub(crate) accessibility: Accessibility,
     pub(crate) progress: Rc<Progress>,
     /// The progress as this tab has last read it from the store. `None` on a first visit.
     pub(crate) stored_progress: Option<Rc<Progress>>,
@@ -32,7 +32,7 @@ pub(crate) struct Visitor {
 pub(crate) enum VisitorAction {
     /// Chooses which events screen readers announce.
     SetVoice(Voice),
-    SetEase(Ease),
+    SetAccessibility(Accessibility),
     /// Saves the progress of this tab, and takes over the work of other tabs.
     SyncWork,
     DismissWelcome,

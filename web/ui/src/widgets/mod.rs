@@ -1,10 +1,12 @@
 //! Small components, and the geometry, colours and words that all parts of the page share. They know nothing of the state.
 
+pub(crate) mod accessibility;
 pub(crate) mod choice;
 pub(crate) mod dialog;
 pub(crate) mod drop;
 pub(crate) mod finder;
 pub(crate) mod geometry;
+pub(crate) mod glossary;
 pub(crate) mod icon;
 pub(crate) mod key_focus;
 pub(crate) mod progress;

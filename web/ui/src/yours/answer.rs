@@ -256,7 +256,7 @@ pub(super) fn copy(dispatch: &Dispatch, text: &str, success: &'static str) {
         dispatch.emit(if done {
             NoticeAction::Tell(success.to_owned()).into()
         } else {
-            NoticeAction::Complain(About::Command, "The browser does not allow copying here.".to_owned()).into()
+            NoticeAction::ShowError(About::Command, "The browser does not allow copying here.".to_owned()).into()
         });
     });
 }

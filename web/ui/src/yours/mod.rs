@@ -132,7 +132,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
             Ok(Explained::Status(summary)) => phase.set(Phase::Status(summary)),
             Err(failure) => {
                 go_back.emit(());
-                dispatch.emit(NoticeAction::Complain(About::Address, failure).into());
+                dispatch.emit(NoticeAction::ShowError(About::Address, failure).into());
             }
         })
     };
@@ -258,7 +258,7 @@ fn fetch_example(fetched: Vec<File>, open: Callback<Vec<File>>, dispatch: Dispat
     fetch::text(&format!("outages/{name}"), move |text| {
         let Some(text) = text else {
             let failure = "The example could not be loaded. Check your connection, and try again.";
-            return dispatch.emit(NoticeAction::Complain(About::Address, failure.to_owned()).into());
+            return dispatch.emit(NoticeAction::ShowError(About::Address, failure.to_owned()).into());
         };
         fetch_example([&fetched[..], &[files::of_text(name, &text)]].concat(), open.clone(), dispatch.clone());
     });

@@ -27,7 +27,7 @@ pub(crate) fn ReadingRecording(Props { request }: &Props) -> Html {
             ),
             Err(failure) => {
                 dispatch.emit(OpenAction::ReadRecording(None).into());
-                dispatch.emit(NoticeAction::Complain(About::Address, failure).into());
+                dispatch.emit(NoticeAction::ShowError(About::Address, failure).into());
             }
         })
     };

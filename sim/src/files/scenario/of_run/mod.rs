@@ -16,8 +16,8 @@ use crate::model::name::{Ms, Name};
 use crate::model::rule::Rule;
 use crate::model::run::{Run, RunError};
 use crate::model::trace::{RecordId, TraceEvent};
+use crate::story::count;
 use crate::timeline::Timeline;
-use crate::words::story::count;
 
 /// The number of conditions of the end that the field `look` repeats.
 const LOOKED_AT: usize = 3;

@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 pub(crate) use self::meter::{meter, meter_of_free_play, translated};
 use crate::common::staging::{Audience, Staging};
-use crate::facts::ease::Ease;
 use crate::facts::mistaken::Mistaken;
 use crate::picture::ring::moment::{Moment, moments};
 use crate::picture::ring::{ClusterPicture, Input, Scene, Setting};
@@ -20,6 +19,7 @@ use crate::state::{
     About, Action, NoticeAction, PanelAction, PlaceAction, Pointed, RunAction, Selection, Side, State, latest,
     use_dispatch, use_side,
 };
+use crate::widgets::accessibility::Accessibility;
 use raftarium_sim::stage::speech::Cargo;
 
 /// A cluster, and the way in which a place shows it.
@@ -30,7 +30,7 @@ pub(crate) struct Props {
     pub(crate) selection: Selection,
     /// The object under the pointer.
     pub(crate) pointed: Pointed,
-    pub(crate) ease: Ease,
+    pub(crate) accessibility: Accessibility,
     #[prop_or_default]
     pub(crate) is_playing: bool,
     /// The servers that break a rule on purpose.
@@ -76,7 +76,7 @@ fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
         protection: cluster.run.with_world(World::protection),
         mistaken: Rc::clone(&props.mistaken),
         setting,
-        ease: props.ease,
+        accessibility: props.accessibility,
         is_playing: props.is_playing,
         tells_majority: !staging.hides_majority,
         marked: staging.marked,
@@ -123,7 +123,7 @@ fn action(input: Input, state: &State) -> Action {
             let usual = "All servers are on one side of this line. Draw it between them.";
             let asking = tour.filter(|tour| tour.challenge().is_none());
             let words = asking.map_or(usual, |tour| tour.language().page("missed"));
-            NoticeAction::Complain(About::Command, words.to_owned()).into()
+            NoticeAction::ShowError(About::Command, words.to_owned()).into()
         }
     }
 }

@@ -17,13 +17,13 @@ use raftarium_sim::{Address, ClientId, Op, PacketId, PacketKind, Record, TraceEv
 use super::*;
 use crate::common::logs;
 use crate::facts::mistaken::mistakes_of;
-use crate::facts::progress::EXAM;
 use crate::fixture::{self, after, tour_file};
 use crate::picture::ring::cast::Cast;
 use crate::picture::ring::disc::Press;
 use crate::picture::ring::moment::Feat;
 use crate::picture::ring::speech::{Look, Message};
 use crate::picture::words::Word;
+use crate::progress::EXAM;
 use crate::state::learn::lesson::LessonState;
 use crate::state::learn::tour::{self, LESSON, PLAN, TOUR};
 use crate::state::{OpenAction, Opened, PlaybackAction, Shelf, Wanted};
@@ -48,7 +48,7 @@ fn scene_of(state: &State) -> Scene {
         setup: Rc::clone(&state.run.setup),
         selection: state.selection(),
         pointed: Pointed::Nothing,
-        ease: state.visitor.ease,
+        accessibility: state.visitor.accessibility,
         mistaken: Rc::new(state.run.mistaken()),
     });
     scene(&props, state, state)

@@ -4,11 +4,11 @@ use std::rc::{Rc, Weak};
 
 use yew::prelude::*;
 
+use crate::addresses::Route;
 use crate::browser::fetch;
 use crate::common::library::shelf::{Card, Cards};
 use crate::common::library::tour::open_tour;
 use crate::common::questions::open_question;
-use crate::facts::route::Route;
 use crate::state::address::{self, Parsed};
 use crate::state::learn::attack::OpenedLevel;
 use crate::state::learn::lecture::{self, Bookmark, FetchPurpose, LectureAction};

@@ -1,7 +1,7 @@
 //! The words under which a search finds a lesson or the tour, besides those of its title and its summary.
 
 use super::shelf::Card;
-use crate::facts::glossary::Glossary;
+use crate::widgets::glossary::Glossary;
 
 /// The beginning of a file's name, with words that its title, its summary and its terms lack.
 const WORDS: [(&str, &str); 4] = [

@@ -3,9 +3,9 @@
 use raftarium_sim::questions::Entry;
 
 use super::shelf::{Card, Cards};
-use crate::facts::glossary::Definition;
-use crate::facts::questions::Questions;
+use crate::questions::Questions;
 use crate::state::{Shelf, Wanted};
+use crate::widgets::glossary::Definition;
 
 pub(super) struct Listing {
     pub(super) sections: Vec<Section>,

@@ -9,9 +9,9 @@ use super::keywords;
 use super::listing::{Listing, Row, Section};
 use super::shelf::Cards;
 use crate::common::questions::SIMILAR;
-use crate::facts::glossary::Glossary;
-use crate::facts::questions::{Questions, Ranking, SUGGESTIONS, Texts, subject};
+use crate::questions::{Questions, Ranking, SUGGESTIONS, Texts, subject};
 use crate::state::Shelf;
+use crate::widgets::glossary::Glossary;
 
 /// The heading of the terms.
 pub(super) const GLOSSARY: &str = "Glossary";

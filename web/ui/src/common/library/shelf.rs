@@ -8,7 +8,7 @@ use raftarium_sim::gallery::{Gallery, markup};
 use raftarium_sim::scenario::{Group, IndexScenario};
 use serde::Deserialize;
 
-use crate::facts::progress::EXAM;
+use crate::progress::EXAM;
 use crate::state::Shelf;
 
 /// A list of scenarios or mistakes, sorted by group.

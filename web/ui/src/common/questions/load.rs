@@ -9,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser::fetch;
-use crate::facts::questions::Questions;
+use crate::questions::Questions;
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::questions::{AnswerPage, Answered, Content, Figure, Loaded, QuestionLink};
 use crate::state::{Dispatch, OpenAction, Opened, Wanted};

@@ -4,8 +4,8 @@ use std::rc::Rc;
 use raftarium_sim::questions::{Entry, Source};
 
 use super::load::load;
-use crate::facts::questions::Questions;
 use crate::fixture::{after, in_static, questions, start};
+use crate::questions::Questions;
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::lesson::Turn;
 use crate::state::learn::questions::{Answered, Content};

@@ -4,8 +4,8 @@ use raftarium_sim::View;
 use yew::prelude::*;
 
 use crate::facts::aims::{self, Aim};
+use crate::facts::heal::heal;
 use crate::facts::names;
-use crate::facts::repairs::repairs;
 use crate::lab::actions::verbs::scene::{aimed, with_scene};
 use crate::state::{About, Action, LiveRun, NoticeAction, State, latest, use_dispatch};
 
@@ -18,7 +18,7 @@ pub(crate) struct Props {
 impl Props {
     pub(crate) fn of(state: &State) -> Self {
         let has_leader = |run: &LiveRun| names::leader(&run.view).is_some();
-        let has_faults = |run: &LiveRun| run.with_world(|world| !repairs(world, &run.view).is_empty());
+        let has_faults = |run: &LiveRun| run.with_world(|world| !heal(world, &run.view).is_empty());
         Self {
             has_leader: state.run.clusters().any(has_leader),
             needs_healing: state.run.clusters().any(has_faults) || !state.run.schedule.is_empty(),
@@ -93,7 +93,7 @@ pub(crate) fn heal(state: &State) -> Action {
 }
 
 fn cannot(reason: &str) -> Action {
-    NoticeAction::Complain(About::Command, reason.to_owned()).into()
+    NoticeAction::ShowError(About::Command, reason.to_owned()).into()
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser::focus;
-use crate::facts::forms::{Field, Sheet, Value};
+use crate::forms::{Field, Sheet, Value};
 use crate::state::{PanelAction, RunAction, on, use_dispatch};
 use crate::widgets::choice::Choice;
 

@@ -8,7 +8,7 @@ use crate::common::glossary::use_glossary;
 use crate::common::library::files::list;
 use crate::common::library::shelf::Cards;
 use crate::common::questions::use_questions;
-use crate::facts::forms::Form;
+use crate::forms::Form;
 use crate::lab::actions::form;
 use crate::lab::actions::verbs::find::{Gives, Hit, Wish, find};
 use crate::lab::actions::verbs::scene::with_scene;

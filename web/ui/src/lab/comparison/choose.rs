@@ -7,9 +7,9 @@ use raftarium_sim::core::Mistake;
 use yew::prelude::*;
 
 use crate::browser::focus;
-use crate::facts::forms::field::Filled;
-use crate::facts::forms::presets::PRESETS;
-use crate::facts::forms::{Field, Value, settings};
+use crate::forms::field::Filled;
+use crate::forms::presets::PRESETS;
+use crate::forms::{Field, Value, settings};
 use crate::lab::actions::row;
 use crate::lab::comparison::words::difference;
 use crate::state::{About, NoticeAction, PanelAction, RunAction, on, use_dispatch};
@@ -57,13 +57,13 @@ pub(crate) fn ChooseForm(props: &Props) -> Html {
             event.prevent_default();
             let wanted = match settings::read(&Filled(&fields), &setup.raft) {
                 Ok(wanted) => wanted,
-                Err(why) => return dispatch.emit(NoticeAction::Complain(About::Command, why).into()),
+                Err(why) => return dispatch.emit(NoticeAction::ShowError(About::Command, why).into()),
             };
 
             let difference = difference(&before, &settings::of(&wanted), *mistake);
             dispatch.emit(if difference == Default::default() {
                 let words = "Both clusters would be the same. Change at least one setting.";
-                NoticeAction::Complain(About::Command, words.to_owned()).into()
+                NoticeAction::ShowError(About::Command, words.to_owned()).into()
             } else {
                 RunAction::Compare(difference).into()
             });

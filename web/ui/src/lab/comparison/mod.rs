@@ -23,7 +23,7 @@ pub(crate) fn rings(state: &State) -> Html {
                 setup={Rc::clone(&cluster.run.setup)}
                 selection={state.panels.selection}
                 pointed={state.panels.pointed}
-                ease={state.visitor.ease}
+                accessibility={state.visitor.accessibility}
                 is_playing={state.playback.playing}
                 mistaken={Rc::new(cluster.run.mistaken())}
             />

@@ -4,9 +4,9 @@ use raftarium_sim::core::{Mistake, NodeId, Settings};
 use raftarium_sim::story::violation_after;
 use raftarium_sim::{Difference, World};
 
-use crate::facts::forms::presets::PRESETS;
-use crate::facts::forms::settings;
-use crate::facts::forms::{Field, Value};
+use crate::forms::presets::PRESETS;
+use crate::forms::settings;
+use crate::forms::{Field, Value};
 
 /// Describes the settings of both clusters, as far as they differ.
 pub(crate) fn sides(a: &Settings, b: &Settings) -> [String; 2] {

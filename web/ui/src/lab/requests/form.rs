@@ -70,7 +70,7 @@ pub(crate) fn AskForm(props: &Props) -> Html {
             let taken = op.as_ref().is_ok_and(|op| op.check().is_ok());
             dispatch.emit(match op.clone() {
                 Ok(op) => RunAction::Ask { client, server, op, retries: filled.retries }.into(),
-                Err(why) => NoticeAction::Complain(About::Command, why).into(),
+                Err(why) => NoticeAction::ShowError(About::Command, why).into(),
             });
             // After a successful put, suggest another value, so that the next entry looks different.
             if let (true, Asked::Put, Ok(number)) = (taken, filled.asked, filled.value.parse::<u32>()) {

@@ -64,7 +64,7 @@ impl Task {
             let actions = match stage(&state) {
                 Ok(actions) => actions,
                 Err(why) => {
-                    apply(NoticeAction::Complain(About::Command, why.to_owned()).into());
+                    apply(NoticeAction::ShowError(About::Command, why.to_owned()).into());
                     return;
                 }
             };

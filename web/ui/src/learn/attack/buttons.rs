@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::common::share::copy_attack;
-use crate::facts::path::Station;
 use crate::learn::player::again_button;
 use crate::picture::steps::{StepBar, StepButton, Weight};
+use crate::progress::path::Station;
 use crate::state::lab::whiteboard::Draft;
 use crate::state::learn::attack::reasons::order;
 use crate::state::learn::attack::{Attack, AttackAction, By, Phase};

@@ -21,12 +21,12 @@ use crate::common::cluster::{Cluster, meter_of_free_play};
 use crate::common::header::{Tab, places};
 use crate::common::logs::Log;
 use crate::common::share::share;
-use crate::facts::path::Station;
-use crate::facts::progress::LESSONS;
 use crate::learn::parts::{self, HALFWAY};
 use crate::learn::player::{Player, pictures};
 use crate::picture::stage::CAPTION;
 use crate::picture::words::Words;
+use crate::progress::LESSONS;
+use crate::progress::path::Station;
 use crate::state::learn::attack::ledger::Ledger;
 use crate::state::learn::attack::{Attack, Phase};
 use crate::state::{Dispatch, Pointed, Selection, State, use_dispatch};
@@ -118,7 +118,7 @@ fn use_picture(state: &State, attack: &Attack) -> Html {
                     setup={Rc::clone(&state.run.setup)}
                     selection={Selection::Nothing}
                     pointed={Pointed::Nothing}
-                    ease={state.visitor.ease}
+                    accessibility={state.visitor.accessibility}
                     is_playing={state.playback.playing}
                     {mistaken}
                     has_hand={is_first_screen(attack)}

@@ -8,8 +8,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::questions::{self, Loaded};
-use crate::facts::results::{Answer, Sent};
 use crate::learn::send::SendForm;
+use crate::results::{Answer, Sent};
 use crate::state::learn::lecture::{Content, Lecture, Published};
 
 #[derive(Clone, Copy, PartialEq)]

@@ -10,10 +10,10 @@ use crate::common::header::{to_build, to_code};
 use crate::common::library::files::use_list;
 use crate::common::library::shelf::Card;
 use crate::common::share::save_text;
-use crate::facts::progress::{EXAM, Progress};
-use crate::facts::results::Given;
 use crate::learn::delete::DeleteAnswers;
 use crate::learn::send::SendResult;
+use crate::progress::{EXAM, Progress};
+use crate::results::Given;
 use crate::state::{
     Dispatch, OpenAction, Page, PanelAction, PlaceAction, PracticeAction, Shelf, VisitorAction, Wanted, on,
     use_dispatch,

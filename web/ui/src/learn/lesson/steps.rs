@@ -6,11 +6,11 @@ use raftarium_sim::gallery::Question;
 use yew::prelude::*;
 
 use super::result::onward;
-use crate::facts::path::Station;
-use crate::facts::progress::{EXERCISES, LESSONS};
 use crate::learn::player::{icon_button, play_button};
 use crate::learn::wording::Wording;
 use crate::picture::steps::{Position, Scrubber, StepBar, StepButton, Weight};
+use crate::progress::path::Station;
+use crate::progress::{EXERCISES, LESSONS};
 use crate::state::learn::lesson::{LessonState, Turn};
 use crate::state::learn::teaching::Teaching;
 use crate::state::{Dispatch, PanelAction, PlaceAction, PlaybackAction, State, on};
@@ -45,7 +45,7 @@ fn motion(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> Vec<Html>
     let label = wording.page("moment", "Progress of this step").to_owned();
     let onseek = dispatch.reform(|at: Instant| PlaybackAction::PauseAt(at).into());
     let scrubber = html! { <Scrubber key="scrubber" {label} from={beat.from} until={beat.until} {onseek} /> };
-    if state.visitor.ease.still {
+    if state.visitor.accessibility.still {
         return vec![scrubber];
     }
 

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::browser::storage;
 use crate::common::header::{to_build, to_code};
-use crate::facts::path::QUESTION_MINUTES;
 use crate::learn::map::Course;
+use crate::progress::path::QUESTION_MINUTES;
 use crate::state::learn::lecture::Edit;
 use crate::state::learn::teaching::Teaching;
 use crate::state::{Action, Page, PanelAction, PlaceAction, PracticeAction, Shelf, on};

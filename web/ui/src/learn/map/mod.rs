@@ -12,8 +12,8 @@ use crate::browser::focus;
 use crate::common::header::{Tab, places};
 use crate::common::library::files::use_list;
 use crate::common::library::shelf::Card;
-use crate::facts::path::Station;
-use crate::facts::progress::Progress;
+use crate::progress::Progress;
+use crate::progress::path::Station;
 use crate::state::{Dispatch, Notice, PlaceAction, Shelf, State, use_dispatch};
 
 const TITLE: &str = "map-title";

@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::common::library::shelf::Card;
-use crate::facts::path::Station;
-use crate::facts::progress::{EXERCISES, LESSONS};
 use crate::learn::map::{Course, tour};
+use crate::progress::path::Station;
+use crate::progress::{EXERCISES, LESSONS};
 use crate::state::{Action, OpenAction, PlaceAction, PracticeAction, Wanted, latest, on};
 
 const TOUR_TITLE: &str = "Raft in ten minutes";

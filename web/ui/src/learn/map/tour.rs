@@ -4,7 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::common::library::tour::load;
-use crate::facts::progress::{Progress, TOUR};
+use crate::progress::{Progress, TOUR};
 use crate::state::Wanted;
 
 /// Returns the screen at which the learner has interrupted the tour.

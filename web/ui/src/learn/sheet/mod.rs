@@ -17,8 +17,8 @@ use self::file::Topic;
 use crate::browser::{fetch, focus, location, window};
 use crate::common::header::{Tab, places, to_build};
 use crate::common::share::{copy_score, with_local_warning};
-use crate::facts::progress::{LESSONS, Progress};
 use crate::picture::logs::legend;
+use crate::progress::{LESSONS, Progress};
 use crate::state::{About, Dispatch, Notice, Page, PlaceAction, State, on, use_dispatch};
 use crate::widgets::count;
 

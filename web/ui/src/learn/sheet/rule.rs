@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::file::Rule;
-use crate::facts::progress::Progress;
 use crate::picture::logs::LogTable;
+use crate::progress::Progress;
 use crate::state::{Dispatch, OpenAction, Shelf, Wanted, on};
 
 pub(super) fn card(dispatch: &Dispatch, rule: &Rule, progress: &Progress) -> Html {

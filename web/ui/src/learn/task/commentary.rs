@@ -10,10 +10,10 @@ use yew::prelude::*;
 
 use crate::common::cluster::{meter_of_free_play, translated};
 use crate::common::words::coloured;
-use crate::facts::tasks::{is_refused_for_its_log, reached_by};
 use crate::learn::wording::Wording;
 use crate::picture::primer::Concept;
 use crate::state::State;
+use crate::tasks::{is_refused_for_its_log, reached_by};
 
 const REFUSED: &str = "now_refused";
 
@@ -72,8 +72,8 @@ mod tests {
     use super::*;
     use crate::common::moves;
     use crate::facts::names::leader;
-    use crate::facts::path::Station;
     use crate::fixture::{self, after};
+    use crate::progress::path::Station;
     use crate::state::{PanelAction, PlaceAction, PlaybackAction, Selection};
 
     #[test]

@@ -5,11 +5,11 @@ use raftarium_sim::{Command, Op, ReadBy, Request, RequestStatus, View};
 use yew::prelude::*;
 
 use crate::common::moves;
+use crate::facts::heal::heal;
 use crate::facts::names::leader;
-use crate::facts::repairs::repairs;
-use crate::facts::tasks::{Control, Task};
 use crate::learn::wording::Wording;
 use crate::state::{Action, Dispatch, RunAction, State, latest};
+use crate::tasks::{Control, Task};
 
 /// The task about membership asks for this many members, and has no button that adds a server.
 const MEMBERS_MIN: usize = 4;
@@ -62,7 +62,7 @@ pub(super) fn action(control: Control, state: &State) -> Option<Action> {
         Control::CrashLeader => moves::crash_leader(view),
         Control::Split => moves::split(view),
         Control::Heal => {
-            let commands = state.run.with_world(|world| repairs(world, view));
+            let commands = state.run.with_world(|world| heal(world, view));
             (!commands.is_empty()).then(|| RunAction::DoAll(commands).into())
         }
         Control::Read => read(view),
@@ -103,10 +103,10 @@ mod tests {
     use raftarium_sim::core::NodeId;
 
     use super::*;
-    use crate::facts::path::Station;
-    use crate::facts::tasks::Click;
     use crate::fixture::{after, start};
+    use crate::progress::path::Station;
     use crate::state::{PlaceAction, PlaybackAction};
+    use crate::tasks::Click;
 
     type Press = fn(&View) -> Option<Action>;
 

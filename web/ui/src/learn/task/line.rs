@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::{goal, use_hint};
-use crate::facts::tasks::Task;
 use crate::state::{PlaceAction, on, use_dispatch};
+use crate::tasks::Task;
 use crate::widgets::icon::{Picture, icon};
 
 #[derive(Properties, PartialEq)]

@@ -12,13 +12,13 @@ mod tests;
 use yew::prelude::*;
 
 use crate::common::words::coloured;
-use crate::facts::path::Station;
-use crate::facts::tasks::{Click, Task};
 use crate::learn::player::{self, Caption, HintButton, Player, QUIET, remark};
 use crate::learn::wording::Wording;
 use crate::picture::steps::{StepBar, StepButton, Weight};
+use crate::progress::path::Station;
 use crate::state::learn::lesson::Turn;
 use crate::state::{About, Dispatch, PlaceAction, State, on};
+use crate::tasks::{Click, Task};
 
 /// Whether the learner has asked for the hint.
 pub(super) struct Hint {

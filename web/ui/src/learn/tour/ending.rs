@@ -140,7 +140,7 @@ fn CopyLink(props: &CopyProps) -> Html {
         clipboard::copy(&link, move |has_worked| {
             is_copied.set(has_worked);
             if !has_worked {
-                dispatch.emit(NoticeAction::Complain(About::Command, shown.clone()).into());
+                dispatch.emit(NoticeAction::ShowError(About::Command, shown.clone()).into());
             }
         });
     });

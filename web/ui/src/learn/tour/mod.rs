@@ -14,9 +14,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::browser::language::{preferences, use_document_in};
-use crate::facts::glossary::Glossary;
 use crate::learn::lesson::Lesson;
 use crate::state::{State, use_dispatch};
+use crate::widgets::glossary::Glossary;
 
 /// Returns the page of a state whose place is the tour.
 pub(crate) fn page(state: &Rc<State>) -> Html {

@@ -4,7 +4,7 @@ use raftarium_sim::core::NodeId;
 use raftarium_sim::story::packet;
 use raftarium_sim::{LinkSettings, LinkView, Protection, Spread};
 
-use crate::facts::forms::field::{MS, PERCENT, shown};
+use crate::forms::field::{MS, PERCENT, shown};
 use crate::widgets::list;
 
 /// An effect of a link on its messages that it did not have at the start of the run.

@@ -8,12 +8,12 @@
 use std::cell::OnceCell;
 use std::f64::consts::{FRAC_PI_2, PI};
 
-use crate::facts::ease::Ease;
 use crate::facts::numbering::Numbering;
 use crate::picture::ring::Setting;
 use crate::picture::ring::obstacles::{Area, Obstacles, best};
 use crate::picture::ring::route::Route;
 use crate::picture::ring::wait::WHOLE;
+use crate::widgets::accessibility::Accessibility;
 use crate::widgets::geometry::{Point, Size};
 use crate::widgets::trig::{sin_cos, within};
 
@@ -54,7 +54,7 @@ pub(crate) struct Plan {
     pub(crate) servers: usize,
     pub(crate) clients: usize,
     pub(crate) numbering: Numbering,
-    pub(crate) ease: Ease,
+    pub(crate) accessibility: Accessibility,
     /// The tour has fewer objects, so its type is larger.
     pub(crate) setting: Setting,
 }
@@ -121,7 +121,7 @@ impl PartialEq for Ring {
 impl Plan {
     /// Returns the size of the type outside the discs, in pixels.
     pub(crate) fn font(&self) -> f64 {
-        let share = if self.setting == Setting::Tour || self.ease.large { 23.0 } else { 28.0 };
+        let share = if self.setting == Setting::Tour || self.accessibility.large { 23.0 } else { 28.0 };
         let largest = if self.servers > FEW { 16.0 } else { 26.0 };
         within((self.size.height / share).min(self.size.width / 31.0), 12.0, largest)
     }
@@ -156,7 +156,7 @@ impl Ring {
 
     /// Returns the visible part of a countdown, up to [`WHOLE`]. With reduced motion, it shrinks in eight steps.
     pub(crate) const fn steady(&self, left: u64) -> u64 {
-        if self.plan.ease.still { left.next_multiple_of(WHOLE / 8) } else { left }
+        if self.plan.accessibility.still { left.next_multiple_of(WHOLE / 8) } else { left }
     }
 
     /// Returns the distance of the countdown from the rim of its server.
@@ -340,7 +340,7 @@ impl Ring {
             servers,
             clients: 3,
             numbering: Numbering::default(),
-            ease: Ease::default(),
+            accessibility: Accessibility::default(),
             setting: Setting::Lab,
         })
     }

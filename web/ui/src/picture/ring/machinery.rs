@@ -3,7 +3,7 @@
 use raftarium_sim::core::{Instant, Role, Settings};
 use raftarium_sim::{DiskSettings, ServerView};
 
-use crate::facts::forms::field::{MS, PERCENT, shown};
+use crate::forms::field::{MS, PERCENT, shown};
 use crate::picture::ring::carries::between;
 use crate::widgets::{count, seconds};
 

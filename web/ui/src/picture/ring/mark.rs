@@ -67,7 +67,7 @@ fn lane<'a>(ring: &'a Ring, Message { packet, wall, .. }: &Message, half: Point)
     let heading = route.points[0].direction(route.end());
     let inset = half.x * heading.x.abs() + half.y * heading.y.abs();
     let aside = if ring.many { 1.5 } else { 4.0 };
-    Some(Lane { route, is_back, aside, inset, wall: *wall, is_still: ring.plan.ease.still })
+    Some(Lane { route, is_back, aside, inset, wall: *wall, is_still: ring.plan.accessibility.still })
 }
 
 #[cfg(test)]

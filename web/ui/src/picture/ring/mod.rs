@@ -50,7 +50,6 @@ use raftarium_sim::{ClientId, Protection, Setup, View};
 use yew::prelude::*;
 
 use crate::browser::size::use_size;
-use crate::facts::ease::Ease;
 use crate::facts::mistaken::Mistaken;
 use crate::facts::names;
 use crate::facts::numbering::Numbering;
@@ -75,6 +74,7 @@ use crate::picture::ring::server::Servers;
 use crate::picture::ring::wires::{Wire, Wires, in_use};
 use crate::picture::use_side;
 use crate::picture::words::Word;
+use crate::widgets::accessibility::Accessibility;
 use crate::widgets::geometry::{Size, px};
 
 /// The size before the element is measured, as in the opening view. Browsers scale it, and the servers then stand near
@@ -124,7 +124,7 @@ pub(crate) struct Scene {
 
     pub(crate) setting: Setting,
     pub(crate) primer: Primer,
-    pub(crate) ease: Ease,
+    pub(crate) accessibility: Accessibility,
     pub(crate) is_playing: bool,
     /// Whether the sides of a partition may tell which of them has a majority.
     pub(crate) tells_majority: bool,
@@ -149,7 +149,7 @@ impl Scene {
             servers: self.view.servers.len(),
             clients: self.setup.clients as usize,
             numbering: Numbering::of(&self.view),
-            ease: self.ease,
+            accessibility: self.accessibility,
             setting: self.setting,
         }
     }

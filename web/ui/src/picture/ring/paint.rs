@@ -165,7 +165,7 @@ fn ripple<'a>(
         return;
     }
 
-    let left = 1.0 - if ring.plan.ease.still { RESTING } else { age };
+    let left = 1.0 - if ring.plan.accessibility.still { RESTING } else { age };
     let width = 3.0 + reach * (1.0 - left * left * left);
     brush.dip(Ink { colour: palette.term(Some(term)), width, opacity: 0.5 * left });
     brush.arc(ring.servers[at], ring.radius + width / 2.0, 1.0);
@@ -173,7 +173,11 @@ fn ripple<'a>(
 
 /// Returns the size of the symbols, relative to their usual size.
 fn size(ring: &Ring) -> f64 {
-    if ring.many { 0.6 } else { within(ring.radius / 36.0, if ring.plan.ease.large { 1.35 } else { 1.0 }, 1.7) }
+    if ring.many {
+        0.6
+    } else {
+        within(ring.radius / 36.0, if ring.plan.accessibility.large { 1.35 } else { 1.0 }, 1.7)
+    }
 }
 
 /// Whether there is nothing to draw. Among many servers, this is so between two rounds of heartbeats.

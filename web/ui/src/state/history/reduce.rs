@@ -80,7 +80,7 @@ impl State {
         if unread == Unread::Damaged && self.notice.is_none() {
             let text =
                 "The work that this tab had saved is damaged, or from a later version. The page shows its address.";
-            self.complain(About::Address, text.to_owned());
+            self.show_notice(About::Address, text.to_owned());
         }
     }
 
@@ -110,7 +110,7 @@ impl State {
                 // Back must lead to the previous text, even from one whiteboard to another.
                 self.begin_stop(&before);
             }
-            Err(error) => self.complain(error.about(), format!("{error} The link is still in the address bar.")),
+            Err(error) => self.show_notice(error.about(), format!("{error} The link is still in the address bar.")),
         }
     }
 

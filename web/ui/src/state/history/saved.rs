@@ -14,7 +14,6 @@ use serde::{Deserialize, Serialize};
 use super::rebuild::SavedBranch;
 use super::{History, StopId};
 use crate::browser::storage;
-use crate::facts::tasks::Task;
 use crate::state::address::{self, AHEAD_MAX, Address, Asked};
 use crate::state::lab::whiteboard::Versions;
 use crate::state::learn::questions::Answered;
@@ -23,6 +22,7 @@ use crate::state::place::ReturnToLesson;
 use crate::state::reopened::Reopened;
 use crate::state::viewpoint::Moment;
 use crate::state::{Extras, Lab, LiveRun, Place, State};
+use crate::tasks::Task;
 
 const VERSION: u32 = 1;
 /// The key of the IDs of all saved stops, oldest first.

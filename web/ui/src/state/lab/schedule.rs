@@ -9,7 +9,7 @@ use std::time::Duration;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{Command, Run, View};
 
-use crate::facts::forms::{Fault, Repeat};
+use crate::forms::{Fault, Repeat};
 use crate::state::LiveRun;
 
 /// A repeated fault with the time of its first start.
@@ -127,8 +127,8 @@ mod tests {
     use raftarium_sim::Timed;
 
     use super::*;
-    use crate::facts::forms::{Form, Value};
     use crate::fixture::{after, at, crash, start};
+    use crate::forms::{Form, Value};
     use crate::state::address::{self, Asked};
     use crate::state::{Action, Extras, OpenAction, PanelAction, PlaybackAction, RunAction, Speed, State};
 

@@ -22,16 +22,16 @@ pub(super) use scenes::time_for;
 pub(in crate::state) use turn::Effect;
 pub(crate) use variables::named_variables;
 
-use crate::facts::path::Station;
-use crate::facts::progress::{EXAM, Progress, number_of};
-use crate::facts::results::Given;
-use crate::facts::tasks::{Control, Task};
 use crate::picture::primer::Concept;
+use crate::progress::path::Station;
+use crate::progress::{EXAM, Progress, number_of};
+use crate::results::Given;
 use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
 use crate::state::learn::tour::Guide;
 use crate::state::place::ReturnToLesson;
 use crate::state::{Activity, Entry, Place, Pointed, Selection, Shelf};
+use crate::tasks::{Control, Task};
 
 /// The content of the page while somebody learns.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::{Lesson, LessonError};
 use raftarium_sim::levels::Moves;
 
-use crate::facts::saved_place::Edition;
+use crate::progress::saved_place::Edition;
 use crate::state::learn::attack::LevelEdition;
 use crate::state::learn::lecture::FetchPurpose;
 use crate::state::learn::lesson::Recap;

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use raftarium_sim::questions::{Entry, Showing, Source};
 use raftarium_sim::whiteboard::EXAMPLES;
 
-use crate::facts::route::Route;
+use crate::addresses::Route;
 use crate::state::address::number;
 use crate::state::lab::whiteboard::{Chosen, Draft};
 use crate::state::{Opened, Shelf, State, Wanted};

@@ -1,7 +1,7 @@
 //! The answers in an own lesson, and the dialogs for teachers.
 
 use crate::browser::storage;
-use crate::facts::results::{Given, Sent};
+use crate::results::{Given, Sent};
 
 /// The key of the answers to the last own lesson. The tab keeps them, because students share computers.
 const ANSWERS: &str = "raftarium-answers";

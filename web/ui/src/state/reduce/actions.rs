@@ -14,8 +14,8 @@ use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timed, Timeline, World};
 
 use crate::facts::aims::{self, Aim, Aimed};
-use crate::facts::forms::{Fault, Field, Form, Repeat, Sheet, repeat, settings};
 use crate::facts::names;
+use crate::forms::{Fault, Field, Form, Repeat, Sheet, repeat, settings};
 use crate::state::lab::tools::Order;
 use crate::state::{About, LiveRun, Operating, State};
 use crate::widgets::{seconds, sentence};
@@ -40,7 +40,7 @@ impl State {
                     self.panels.sheet = None;
                     self.begin_repeat(repeat);
                 }
-                Err(why) => self.complain(About::Command, why),
+                Err(why) => self.show_notice(About::Command, why),
             }
             return;
         }
@@ -50,7 +50,7 @@ impl State {
                     self.panels.sheet = None;
                 }
             }
-            Err(why) => self.complain(About::Command, why),
+            Err(why) => self.show_notice(About::Command, why),
         }
     }
 
@@ -80,7 +80,7 @@ impl State {
     /// Executes an action that chooses its servers in each cluster, or tells why it is impossible.
     pub(crate) fn aim(&mut self, aim: Aim, pattern: &[Command]) {
         if let Err(why) = self.try_aim(aim, pattern) {
-            self.complain(About::Command, why);
+            self.show_notice(About::Command, why);
         }
     }
 
@@ -137,7 +137,7 @@ impl State {
         self.run.other = other;
 
         if let Some(failure) = self.lead_on() {
-            self.complain(About::Command, failure);
+            self.show_notice(About::Command, failure);
         }
         result
     }
@@ -176,7 +176,7 @@ impl State {
                 if let Some(before) = before {
                     self.roll_back(before);
                 }
-                self.complain(About::Command, sentence(&error.to_string()));
+                self.show_notice(About::Command, sentence(&error.to_string()));
                 return false;
             }
 
@@ -195,7 +195,7 @@ impl State {
         }
 
         if let Some(client) = gave_up {
-            self.complain(About::Success, format!("Client {} gives up its earlier request.", client.0));
+            self.show_notice(About::Success, format!("Client {} gives up its earlier request.", client.0));
         }
         true
     }
@@ -212,7 +212,7 @@ impl State {
         });
         let found = match found {
             Ok(found) => found,
-            Err(why) => return self.complain(About::Command, sentence(&why.to_string())),
+            Err(why) => return self.show_notice(About::Command, sentence(&why.to_string())),
         };
 
         // The search knows no later commands, so the wait must not run into them.
@@ -280,7 +280,7 @@ impl State {
         let now = self.playback.now;
         let done = self.run.action_times().into_iter().filter(|at| *at <= now && !self.run.turns.contains(at));
         let Some(last) = done.max() else {
-            return self.complain(About::Command, "There is nothing to undo before this moment.".into());
+            return self.show_notice(About::Command, "There is nothing to undo before this moment.".into());
         };
         let words =
             self.commands_so_far().iter().rfind(|timed| timed.at == last).map(|timed| commanded(&timed.command));
@@ -290,7 +290,7 @@ impl State {
         let before = Instant::from_micros(first.as_micros().saturating_sub(1));
         self.run.forget_repeats_after(before);
         self.playback.playing = false;
-        self.complain(About::Success, format!("Undone: {words}"));
+        self.show_notice(About::Success, format!("Undone: {words}"));
         self.go(|timeline| {
             timeline.seek(before);
             // Nothing is earlier than the start, so take its events back, too.
@@ -305,7 +305,7 @@ impl State {
         let next = self.run.action_times().into_iter().filter(|at| *at > now && *at <= self.playback.end).min();
         let Some(next) = next else {
             let why = format!("There is nothing to redo after {}.", seconds(now));
-            return self.complain(About::Command, why);
+            return self.show_notice(About::Command, why);
         };
         let (_, last) = self.run.press_at(next);
         self.playback.playing = false;

@@ -7,7 +7,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::levels::{Move, Reserve, TimedMove, Torn};
 use raftarium_sim::{Command, Run, Shared, World};
 
-use crate::facts::path::Station;
+use crate::progress::path::Station;
 use crate::state::learn::attack::damage::Damage;
 use crate::state::learn::attack::{Attack, AttackAction, By, OpenedLevel, Phase, Prey};
 use crate::state::learn::lesson::Learning;
@@ -35,10 +35,10 @@ impl State {
     pub(in crate::state) fn begin_attack(&mut self, attack: Attack) {
         let run = match attack.level.attacked(&attack.moves) {
             Ok(run) => run,
-            Err(error) => return self.complain(About::Address, format!("The attack cannot be shown: {error}.")),
+            Err(error) => return self.show_notice(About::Address, format!("The attack cannot be shown: {error}.")),
         };
         if self.show_run(run, attack.level.begins) {
-            self.playback.playing = !self.visitor.ease.still && !attack.waits_for_choice();
+            self.playback.playing = !self.visitor.accessibility.still && !attack.waits_for_choice();
             self.place = Place::learn(Learning::Attack(attack.started_at(&self.run.view)));
         }
     }
@@ -53,7 +53,7 @@ impl State {
                 true
             }
             Err(error) => {
-                self.complain(About::Address, format!("The attack cannot be shown: {error}."));
+                self.show_notice(About::Address, format!("The attack cannot be shown: {error}."));
                 false
             }
         }
@@ -111,14 +111,14 @@ impl State {
                 Err(_) if what == Move::Lose => {
                     return self.place.edit_attack(|attack| attack.waits_for = Some(Prey::Answer));
                 }
-                Err(error) => return self.complain(About::Command, sentence(&error.to_string())),
+                Err(error) => return self.show_notice(About::Command, sentence(&error.to_string())),
             }
         }
 
         self.place.edit_attack(|attack| attack.add_move(TimedMove { after, what }));
         self.playback.pace.attend();
         // With reduced motion, the run is paused until the first move.
-        self.playback.playing |= self.visitor.ease.still && attack.moves.0.is_empty();
+        self.playback.playing |= self.visitor.accessibility.still && attack.moves.0.is_empty();
     }
 
     /// Whether people can make this move now. Tells them if they have used up its tool.
@@ -134,7 +134,7 @@ impl State {
                 Move::Crash(_) => "crashes",
                 Move::Heal | Move::Restart(_) | Move::Lose => "lost messages",
             };
-            self.complain(About::Command, format!("You have no {tool} left. Start again to try another plan."));
+            self.show_notice(About::Command, format!("You have no {tool} left. Start again to try another plan."));
         }
         is_allowed
     }
@@ -241,7 +241,7 @@ impl State {
         self.show_phase(phase, Attack::begins);
 
         match self.place.attack().cloned() {
-            Some(attack) if self.visitor.ease.still => self.skip(&attack),
+            Some(attack) if self.visitor.accessibility.still => self.skip(&attack),
             _ => self.playback.playing = self.place.can_play(),
         }
     }

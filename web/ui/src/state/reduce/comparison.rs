@@ -45,7 +45,7 @@ impl State {
                 self.notice = None;
                 self.announce("The page shows two clusters. Every action applies to both.".to_owned());
             }
-            Err(error) => self.complain(About::Command, sentence(&error.to_string())),
+            Err(error) => self.show_notice(About::Command, sentence(&error.to_string())),
         }
     }
 
@@ -97,7 +97,7 @@ impl State {
             let text =
                 format!("Up to {}, both clusters have the same elections and commits.", seconds(self.playback.now));
             self.go(|timeline| timeline.seek(here));
-            return self.complain(About::Command, text);
+            return self.show_notice(About::Command, text);
         };
         self.go(|timeline| timeline.seek(at));
     }

@@ -5,9 +5,9 @@ mod tests;
 
 use std::rc::Rc;
 
-use crate::facts::path::Station;
-use crate::facts::progress::EXAM;
-use crate::facts::saved_place::SavedPlace;
+use crate::progress::EXAM;
+use crate::progress::path::Station;
+use crate::progress::saved_place::SavedPlace;
 use crate::state::{Page, Shelf, State, Wanted};
 
 impl State {

@@ -7,11 +7,11 @@ use raftarium_sim::core::{Instant, Settings};
 use raftarium_sim::stage::pace::NEVER;
 use raftarium_sim::{Command, LinkSettings, Request, RequestStatus, Run, Shared};
 
-use crate::facts::tasks::Task;
 use crate::state::address::Address;
 use crate::state::learn::lesson::{Learning, LessonState};
 use crate::state::place::{Heading, ReturnToLesson};
 use crate::state::{About, Extras, Lab, Place, State};
+use crate::tasks::Task;
 
 /// In a narrower range of timeouts, other servers often time out before the first request for their vote arrives.
 const RANGE_MIN: Duration = Duration::from_millis(50);
@@ -25,7 +25,7 @@ impl State {
             }
             // The tour's clusters stop where their captions end, so its reader gets the lab of a first visit.
             Learning::Lesson(lesson) if lesson.tour().is_some() => {
-                return self.open_in_lab(Self::new(Address::FIRST_VISIT.setup(), !self.visitor.ease.still));
+                return self.open_in_lab(Self::new(Address::FIRST_VISIT.setup(), !self.visitor.accessibility.still));
             }
             Learning::Lesson(lesson) => Some(lesson),
             Learning::Loading | Learning::Attack(_) => None,
@@ -48,7 +48,7 @@ impl State {
             let _ = self.try_dispatch(Command::GiveUp { client });
         }
 
-        self.playback.playing = (is_course || now == Instant::ZERO) && !self.visitor.ease.still;
+        self.playback.playing = (is_course || now == Instant::ZERO) && !self.visitor.accessibility.still;
         let task = is_course.then(|| Task::in_lab(&self.run.view));
         Rc::make_mut(&mut self.visitor.progress).left();
         self.place = Place::Lab(Lab { task, told, ..Lab::default() });
@@ -89,7 +89,7 @@ impl State {
         }
         for command in commands {
             if let Err(error) = self.try_dispatch(command) {
-                self.complain(About::Command, format!("This cluster may elect no leader: {error}."));
+                self.show_notice(About::Command, format!("This cluster may elect no leader: {error}."));
             }
         }
     }

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::facts::progress::is_exercise;
-use crate::facts::results::Answer;
+use crate::progress::is_exercise;
+use crate::results::Answer;
 use crate::state::address::Asked;
 use crate::state::learn::attack::AttackAction;
 use crate::state::learn::lecture::editor::Edit;
@@ -163,7 +163,7 @@ impl State {
     /// Shows a slide in the place of a part that can't open, so that the lecture can go on.
     fn show_failure(&mut self, seat: Rc<LecturePosition>, why: String) {
         self.show_in_lecture(Page::Slide(Rc::clone(&seat)));
-        self.complain(About::Address, why);
+        self.show_notice(About::Address, why);
         self.take_seat(seat);
     }
 
@@ -197,7 +197,7 @@ impl State {
                 self.open_address(&link);
                 self.lectures.left = Some(Left::Editor);
             }
-            Err(why) => self.complain(About::Command, why),
+            Err(why) => self.show_notice(About::Command, why),
         }
     }
 
@@ -208,7 +208,7 @@ impl State {
         if edit == Edit::AddShown {
             match self.shown_part() {
                 Ok(part) => edit = Edit::Add(part),
-                Err(why) => return self.complain(About::Command, why),
+                Err(why) => return self.show_notice(About::Command, why),
             }
         }
         if matches!(edit, Edit::Add(_) | Edit::Replace(_)) {

@@ -64,7 +64,7 @@ impl State {
         match action {
             Action::Panel(PanelAction::Select(object)) => {
                 if let Some(reason) = lesson.refusal_to_mark(object, &self.run.view) {
-                    return self.complain(About::Command, reason.to_owned());
+                    return self.show_notice(About::Command, reason.to_owned());
                 }
                 self.notice = None;
                 self.carry_out(lesson, lesson.pick(object, &self.run.view, &self.visitor.progress));
@@ -101,7 +101,7 @@ impl State {
                 fresh.panels.table = Table::of(&lesson.scene().path.run);
                 self.replace_by(fresh);
             }
-            Err(error) => return self.complain(About::Address, format!("The lesson cannot be shown: {error}.")),
+            Err(error) => return self.show_notice(About::Address, format!("The lesson cannot be shown: {error}.")),
         }
 
         // The message of a card may have arrived by now, so look for it where the lesson asked for it.
@@ -114,7 +114,7 @@ impl State {
         ending.seek(from);
         self.playback.pace.caption = Caption::new(&plain(lesson.caption()), &mut ending, until);
         lesson.begin(&ending.view());
-        let is_still = self.visitor.ease.still;
+        let is_still = self.visitor.accessibility.still;
         lesson.stop = if !is_still && lesson.may_run_on() && is_settled(ending) { until + RUNNING_ON } else { until };
 
         let is_challenge = lesson.challenge.is_some();

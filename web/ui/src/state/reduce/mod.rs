@@ -131,7 +131,7 @@ impl State {
 
     fn apply_to_part(&mut self, action: Action) {
         if action.needs_simulation() && self.run.with_world(World::is_recorded) {
-            return self.complain(About::Command, recorded::UNCHANGED.to_owned());
+            return self.show_notice(About::Command, recorded::UNCHANGED.to_owned());
         }
 
         match action {

@@ -77,7 +77,7 @@ impl State {
 
     fn give_up_fetching(&mut self, why: String) {
         self.stop_loading();
-        self.complain(About::Address, why);
+        self.show_notice(About::Address, why);
     }
 
     /// Forgets the file that is being fetched, and the screen that waits for it.
@@ -149,10 +149,10 @@ impl State {
                     let (saved, limit) = (seconds(at), seconds(AHEAD_MAX));
                     let text =
                         format!("The run was saved at {saved}, but opens only up to {limit}. Play it to see the rest.");
-                    self.complain(About::Address, text);
+                    self.show_notice(About::Address, text);
                 }
             }
-            Err(error) => self.complain(About::Address, format!("The run cannot be shown: {error}.")),
+            Err(error) => self.show_notice(About::Address, format!("The run cannot be shown: {error}.")),
         }
     }
 
@@ -203,7 +203,7 @@ impl State {
     pub(crate) fn open_recordings(&mut self, files: Vec<(String, Vec<u8>)>) {
         let replay = match Timeline::of_recordings(files.into_iter().map(|(name, bytes)| (name, bytes.into()))) {
             Ok(replay) => replay,
-            Err(error) => return self.complain(About::Address, format!("The recording cannot be shown: {error}.")),
+            Err(error) => return self.show_notice(About::Address, format!("The recording cannot be shown: {error}.")),
         };
         let mut known = Vec::new();
         let fresh = Self::at_end(replay.timeline, &mut |view| {
@@ -214,7 +214,7 @@ impl State {
         self.open_in_lab(fresh);
         let length = count(self.playback.now.since(Instant::ZERO).as_secs(), "second", "seconds");
         let notes: String = replay.notes.iter().map(|note| format!(" {note}")).collect();
-        self.complain(About::Success, format!("Opened a recording of {} with {length}.{notes}", list(&known)));
+        self.show_notice(About::Success, format!("Opened a recording of {} with {length}.{notes}", list(&known)));
     }
 
     /// Opens the test that a reader has described, just before its first impossible step or the line of its verdict.
@@ -228,7 +228,7 @@ impl State {
 
         let Imported { timeline, foreign } = match Foreign::import(checked, file, link) {
             Ok(imported) => imported,
-            Err(error) => return self.complain(About::Address, format!("{name} cannot be shown: {error}.")),
+            Err(error) => return self.show_notice(About::Address, format!("{name} cannot be shown: {error}.")),
         };
         let mut fresh = Self::at_end(timeline, &mut |_| ());
         if let Some(at) = foreign.moment {
@@ -239,14 +239,14 @@ impl State {
 
         self.open_in_lab(fresh);
         if is_new {
-            self.complain(About::Success, news);
+            self.show_notice(About::Success, news);
         }
     }
 
     pub(in crate::state) fn open_from_build(&mut self, id: &str) {
         let Some(text) = storage::of_tab(&format!("raftarium-build-run:{id}")).as_deref().and_then(unpack) else {
             let text = "This tab doesn't have the run from “Build”. Open it there again, or drop its file here.";
-            return self.complain(About::Address, text.to_owned());
+            return self.show_notice(About::Address, text.to_owned());
         };
 
         let file = Rc::new(files::of_text("run.jsonl", &text));

@@ -6,7 +6,7 @@ use raftarium_sim::RecordId;
 use raftarium_sim::core::Instant;
 use raftarium_sim::why::{Cause, NotSo, Question, Thing, why};
 
-use crate::facts::forms::{Form, Sheet};
+use crate::forms::{Form, Sheet};
 use crate::state::lab::why::selection;
 use crate::state::learn::teaching::Teaching;
 use crate::state::news::{Sentence, Weight};
@@ -91,14 +91,14 @@ impl State {
                     (Selection::Packet(packet), None, None, None);
                 self.notice = None;
             }
-            None => self.complain(About::Command, "There are no messages in flight right now.".into()),
+            None => self.show_notice(About::Command, "There are no messages in flight right now.".into()),
         }
     }
 
     /// Answers a question. Shows a notice if it has no answer.
     pub(crate) fn ask_why(&mut self, question: Question) {
         if let Err(not_so) = self.answer_why(question) {
-            self.complain(About::Command, not_so.to_string());
+            self.show_notice(About::Command, not_so.to_string());
         }
     }
 

@@ -44,7 +44,7 @@ impl State {
     pub(in crate::state) fn reduce_visitor(&mut self, action: VisitorAction) {
         match action {
             VisitorAction::SetVoice(voice) => self.visitor.voice = voice,
-            VisitorAction::SetEase(ease) => self.visitor.ease = ease,
+            VisitorAction::SetAccessibility(accessibility) => self.visitor.accessibility = accessibility,
             VisitorAction::SyncWork => {
                 self.visitor.sync_progress();
                 self.refresh_practice();
@@ -67,16 +67,16 @@ impl State {
     pub(in crate::state) fn reduce_notice(&mut self, action: NoticeAction) {
         match action {
             NoticeAction::Tell(text) => {
-                self.complain(About::Success, text.clone());
+                self.show_notice(About::Success, text.clone());
                 self.announce(text);
             }
-            NoticeAction::Complain(about, text) => self.complain(about, text),
+            NoticeAction::ShowError(about, text) => self.show_notice(about, text),
             NoticeAction::DismissNotice => self.notice = None,
             NoticeAction::DismissWarning => self.run.warns = false,
         }
     }
 
-    pub(crate) fn complain(&mut self, about: About, text: String) {
+    pub(crate) fn show_notice(&mut self, about: About, text: String) {
         self.notice = Some(Rc::new(Notice { about, text, number: self.version }));
     }
 

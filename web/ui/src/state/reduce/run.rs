@@ -29,7 +29,7 @@ impl State {
         let before = self.run.record_count();
         match self.playback.apply(action, &mut self.run) {
             Ok(()) => self.refresh(before),
-            Err(why) => self.complain(About::Command, why),
+            Err(why) => self.show_notice(About::Command, why),
         }
     }
 
@@ -167,7 +167,7 @@ impl State {
             // In a small window, the branches hang below the screen.
             let old =
                 if shape().small { "Scroll down for the old one." } else { "The old one is still below the time bar." };
-            self.complain(About::Success, format!("A new branch starts here. {old}"));
+            self.show_notice(About::Success, format!("A new branch starts here. {old}"));
         }
         Ok(())
     }
@@ -269,6 +269,6 @@ impl State {
     }
 
     fn refuse_branch(&mut self, error: &BranchError) {
-        self.complain(About::Command, sentence(&error.to_string()));
+        self.show_notice(About::Command, sentence(&error.to_string()));
     }
 }

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use raftarium_sim::core::Instant;
 use raftarium_sim::{Run, Shared};
 
-use crate::facts::path::Station;
-use crate::facts::tasks::{Past, Task};
+use crate::progress::path::Station;
 use crate::state::address::Address;
 use crate::state::learn::lesson::{Learning, Turn};
 use crate::state::{Action, Extras, PanelAction, Place, PlaybackAction, RunAction, Selection, Shelf, State, Wanted};
+use crate::tasks::{Past, Task};
 
 /// The default run has a leader at this time.
 const SETTLED: Instant = Instant::from_millis(500);
@@ -24,7 +24,7 @@ impl State {
         setup.raft.no_op_on_election = lesson >= NO_OP_LESSON;
         let run = Run { setup, commands: Vec::new() };
         self.open_run(Shared { at: Some(SETTLED), ..run.into() }.into(), Extras::default(), false);
-        self.playback.playing = !self.visitor.ease.still;
+        self.playback.playing = !self.visitor.accessibility.still;
 
         let task = Task::of_lesson(lesson, &self.visitor.progress, &self.run.view);
         self.place = Place::learn(Learning::Task { task, told });

@@ -57,7 +57,7 @@ impl State {
         let shown = self.shown();
         let board = match Board::of_moment_with_rules(&shown.run.timeline.borrow()) {
             Ok(board) => board,
-            Err(error) => return self.complain(About::Command, error.to_string()),
+            Err(error) => return self.show_notice(About::Command, error.to_string()),
         };
 
         // A board with shortened logs has other indexes.
@@ -73,7 +73,7 @@ impl State {
         let Some(editor) = self.editor.clone().filter(|editor| editor.error.is_none()) else { return };
         let shared = match Whiteboard::at(Board::clone(&editor.board), editor.understood_steps()).let_it_run() {
             Ok(shared) => shared,
-            Err(reason) => return self.complain(About::Command, reason),
+            Err(reason) => return self.show_notice(About::Command, reason),
         };
 
         self.open_run(shared.into(), Extras::default(), true);

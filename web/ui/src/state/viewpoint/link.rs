@@ -8,7 +8,7 @@ use raftarium_sim::{PacketId, RecordId, RequestId, Shared};
 use serde_json::Value;
 
 use super::{Moment, NOTE_MAX, Viewpoint, note_of};
-use crate::facts::route::{Parameter, escapes};
+use crate::addresses::{Parameter, escapes};
 use crate::state::address::{number, short};
 
 impl Viewpoint {

@@ -102,7 +102,7 @@ impl State {
 
         self.notice = earlier_notice;
         if !flaws.is_empty() {
-            self.complain(About::Address, flaws.join(" "));
+            self.show_notice(About::Address, flaws.join(" "));
         }
     }
 

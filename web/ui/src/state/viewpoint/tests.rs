@@ -7,7 +7,7 @@ use raftarium_sim::why::Asks;
 use raftarium_sim::{ClientId, Command, Op, Timed};
 
 use super::*;
-use crate::facts::route::Route;
+use crate::addresses::Route;
 use crate::fixture::{after, at, request_to, start};
 use crate::state::address::{Address, Asked, parse};
 use crate::state::panels::{OpenReason, ReasonPlace};

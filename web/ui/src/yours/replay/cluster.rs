@@ -6,7 +6,7 @@ use raftarium_observe::Code;
 use raftarium_sim::core::{NodeId, Settings};
 use raftarium_sim::{DURATION_MAX, HostSettings, LinkSettings, SERVERS_MAX, Setup};
 
-use crate::facts::forms::presets::preset;
+use crate::forms::presets::preset;
 use crate::widgets::count;
 use crate::yours::length;
 use crate::yours::replay::case::{Case, duration};

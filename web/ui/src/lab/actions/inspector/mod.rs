@@ -14,7 +14,7 @@ use raftarium_sim::View;
 use raftarium_sim::swarm::Chaos;
 use yew::prelude::*;
 
-use crate::facts::forms::Sheet;
+use crate::forms::Sheet;
 use crate::lab::actions::SheetForm;
 use crate::lab::actions::inspector::entry::entry_facts;
 use crate::lab::actions::inspector::link::link_facts;

@@ -9,13 +9,13 @@ use crate::common::library::keywords;
 use crate::common::library::listing::Row;
 use crate::common::library::shelf::{Card, Cards};
 use crate::common::questions::SIMILAR;
-use crate::facts::forms::{Field, settings};
-use crate::facts::glossary::Glossary;
-use crate::facts::questions::Questions;
+use crate::forms::{Field, settings};
 use crate::lab::actions::verbs::places::{PLACES, Place};
 use crate::lab::actions::verbs::verb::{Does, Group, On};
 use crate::lab::actions::verbs::{Scene, VERBS, Verb, terms};
+use crate::questions::Questions;
 use crate::state::{Action, OpenAction, Shelf, Subject, Wanted};
+use crate::widgets::glossary::Glossary;
 
 /// The maximum number of actions.
 const MOST: usize = 40;

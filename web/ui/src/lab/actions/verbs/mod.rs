@@ -106,9 +106,9 @@ mod tests {
     use raftarium_sim::{ClientId, Command, Timeline, View};
 
     use super::*;
-    use crate::facts::forms::{Sheet, Value};
     use crate::facts::names;
     use crate::fixture;
+    use crate::forms::{Sheet, Value};
     use crate::state::{Action, Entry, NoticeAction, PanelAction, RunAction};
 
     fn with_scene<T>(timeline: &Timeline, look: impl FnOnce(&Scene<'_>, &View) -> T) -> T {
@@ -143,7 +143,7 @@ mod tests {
             for subject in all_subjects(view) {
                 for verb in VERBS.iter().filter(|verb| verb.on == subject.on()) {
                     let action = scene.action(verb, subject);
-                    let misplaced = matches!(&action, Action::Notice(NoticeAction::Complain(_, why)) if why.contains("This action"));
+                    let misplaced = matches!(&action, Action::Notice(NoticeAction::ShowError(_, why)) if why.contains("This action"));
                     assert!(!misplaced, "{} to {subject:?}", verb.full);
                     assert!(action != Action::from(RunAction::DoAll(vec![])), "{} to {subject:?}", verb.full);
                 }

@@ -8,10 +8,10 @@ use raftarium_sim::{Command, DiskSettings, LinkSettings, ServerView, View, World
 use crate::common::moves;
 use crate::facts::aims::{self, Aim};
 use crate::facts::digest::Digest;
-use crate::facts::forms::presets::preset;
-use crate::facts::forms::{Fault, Form, settings};
 use crate::facts::names;
 use crate::facts::reach::is_cut;
+use crate::forms::presets::preset;
+use crate::forms::{Fault, Form, settings};
 use crate::lab::actions::verbs::Verb;
 use crate::lab::actions::verbs::verb::Does;
 use crate::lab::questions;
@@ -101,7 +101,7 @@ impl Scene<'_> {
                 Ok(resolved) => resolved.commands,
                 Err(why) => return Some(why),
             },
-            Action::Notice(NoticeAction::Complain(_, why)) => return Some(why),
+            Action::Notice(NoticeAction::ShowError(_, why)) => return Some(why),
             _ => return None,
         };
 
@@ -252,7 +252,7 @@ pub(crate) fn aimed(aim: Aim) -> Action {
 }
 
 fn cannot(why: &str) -> Action {
-    NoticeAction::Complain(About::Command, why.to_owned()).into()
+    NoticeAction::ShowError(About::Command, why.to_owned()).into()
 }
 
 pub(crate) fn one(command: Command) -> Action {

@@ -11,7 +11,7 @@ use raftarium_sim::{
 };
 
 use crate::facts::aims::Aim;
-use crate::facts::forms::{Fault, Form};
+use crate::forms::{Fault, Form};
 use crate::lab::actions::verbs::scene::{aimed, all, change, one, transfer};
 use crate::lab::actions::verbs::verb::Group::{
     Attacks, Buttons, Carries, Chaos as Random, Clock, Crashes, Disk, Faults, First, Log, Members, Page, Settings, Time,

@@ -4,9 +4,9 @@
 
 use crate::common::library::keywords;
 use crate::common::library::listing::Row;
-use crate::facts::glossary::Glossary;
 use crate::lab::actions::verbs::find::{Hit, Kind, after_actions, score};
 use crate::state::Wanted;
+use crate::widgets::glossary::Glossary;
 
 /// Each of these words lists all definitions.
 const GLOSSARY_WORDS: [&str; 4] = ["glossary", "define", "definition", "definitions"];

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use crate::browser::files;
 use crate::common::share::{choose_files, tell};
-use crate::facts::results::class::{Class, Reason, Unread};
-use crate::facts::results::table::{Column, Missed, Table};
-use crate::facts::results::{Given, Sent};
+use crate::results::class::{Class, Reason, Unread};
+use crate::results::table::{Column, Missed, Table};
+use crate::results::{Given, Sent};
 use crate::state::{Dispatch, VisitorAction};
 use crate::widgets::count;
 

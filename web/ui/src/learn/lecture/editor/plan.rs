@@ -121,7 +121,7 @@ fn copy_included(dispatch: &Dispatch) -> Callback<MouseEvent> {
         fetch_lecture(INCLUDED, move |file| {
             dispatch.emit(match file.and_then(|file| Lecture::read(&file).map_err(|flaw| flaw.says)) {
                 Ok(lecture) => Edit::Replace(lecture).into(),
-                Err(why) => NoticeAction::Complain(About::Address, why).into(),
+                Err(why) => NoticeAction::ShowError(About::Address, why).into(),
             });
         });
     })
@@ -134,7 +134,7 @@ fn publish(dispatch: &Dispatch, act: fn(&Dispatch, &Rc<Published>)) -> Callback<
         Ok(published) => act(&dispatch, &published),
         Err(flaw) => {
             dispatch.emit(Edit::Open(flaw.part).into());
-            dispatch.emit(NoticeAction::Complain(About::Command, flaw.says).into());
+            dispatch.emit(NoticeAction::ShowError(About::Command, flaw.says).into());
         }
     })
 }

@@ -8,16 +8,16 @@ use raftarium_sim::core::{NodeId, Role};
 use raftarium_sim::{Command, CutView, ServerView};
 
 use crate::facts::names::leader;
-use crate::facts::path::Station;
-use crate::facts::progress::{Progress, TOUR};
-use crate::facts::tasks::{Click, Control, Task};
 use crate::fixture::{self, after};
 use crate::learn::task::controls;
+use crate::progress::path::Station;
+use crate::progress::{Progress, TOUR};
 use crate::state::learn::lesson::{Learning, Turn};
 use crate::state::{
     Action, OpenAction, Opened, PanelAction, Place, PlaceAction, PlaybackAction, RunAction, Selection, Shelf, State,
     Wanted,
 };
+use crate::tasks::{Click, Control, Task};
 
 /// The screens of the challenges. Their numbers follow those of the tasks.
 const CHALLENGES: [&str; 4] = ["your-leader", "your-crashes", "your-candidate", "your-faults"];

@@ -7,7 +7,7 @@ use raftarium_kit::{Part, Random, test_in_two_parts};
 
 use self::learner::Move::{Crashed, First, Last, Leader, Line, Link, Press, Server, Wait};
 use self::learner::{FIRST_CHALLENGE, Learner, Move};
-use crate::facts::tasks::Control;
+use crate::tasks::Control;
 
 const WRITE: Move = Press(Control::Write);
 const HEAL: Move = Press(Control::Heal);

@@ -8,7 +8,7 @@ use raftarium_sim::share::text;
 use raftarium_sim::whiteboard::{EXAMPLES, upgrade_from};
 
 use super::{Chosen, Draft, Question};
-use crate::facts::route::Route;
+use crate::addresses::Route;
 use crate::state::address::{AddressError, number, short};
 
 /// The name of the route.

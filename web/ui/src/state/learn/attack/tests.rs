@@ -5,8 +5,8 @@ use raftarium_sim::levels;
 
 use super::screen::Screen;
 use super::*;
-use crate::facts::progress::LESSONS;
 use crate::fixture::{after, attack_as_html, files, start};
+use crate::progress::LESSONS;
 use crate::state::address::{Asked, parse};
 use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction, Selection, Shelf, State};
 

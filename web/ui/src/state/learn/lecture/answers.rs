@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::Published;
 use crate::browser::{IN_BROWSER, location, storage};
-use crate::facts::results::{Answer, Sent};
+use crate::results::{Answer, Sent};
 
 /// This tab's copy of the result that it has last saved, with the ID of its lecture.
 #[derive(Clone, Default)]

@@ -212,7 +212,7 @@ impl DraftEditor {
     fn add(&mut self, part: Part) -> NoticeAction {
         let index = self.draft.parts.len();
         if index >= PARTS_MAX {
-            return NoticeAction::Complain(About::Command, format!("A lecture can have at most {PARTS_MAX} parts."));
+            return NoticeAction::ShowError(About::Command, format!("A lecture can have at most {PARTS_MAX} parts."));
         }
 
         let heading = part.heading();

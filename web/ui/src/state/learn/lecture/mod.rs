@@ -19,7 +19,7 @@ pub(crate) use self::editor::{DraftEditor, Edit, Field};
 pub(crate) use self::file::{Content, Flaw, Lecture, MINUTES_MAX, Part, TITLE_MAX, is_lecture};
 pub(crate) use self::own::{ANSWERS, FIRST_LOGS, Own, Text, is_text_only};
 pub(crate) use self::position::{Bookmark, FOLDER, INCLUDED, LecturePosition, NAMED, Published, Spot};
-use crate::facts::route::Route;
+use crate::addresses::Route;
 use crate::state::Action;
 
 /// The displayed lecture, and the data that outlasts it.

@@ -6,7 +6,7 @@ use raftarium_sim::ShareError;
 use raftarium_sim::share::text;
 
 use super::file::{Flaw, Lecture, Part};
-use crate::facts::route::{self, Route};
+use crate::addresses::{self, Route};
 use crate::state::address::{OWN, number, short};
 
 /// The name of the route of a lecture in the folder [`FOLDER`] of the page.
@@ -134,7 +134,7 @@ impl Bookmark {
         let index = number(given).and_then(|number| usize::try_from(number).ok()?.checked_sub(1));
         let word = WORDS.iter().find(|(word, _)| *word == given).map(|(_, spot)| *spot);
 
-        let within = route::join(route.parameters.iter().filter(|parameter| parameter.name != PART));
+        let within = addresses::join(route.parameters.iter().filter(|parameter| parameter.name != PART));
         match word.or(index.filter(|index| *index < count).map(Spot::Part)) {
             Some(spot) => Ok(Self { seat: published.at(spot), within }),
             None => Err(format!("The lecture has no part “{}”. Use a number from 1 to {count}.", short(given))),

@@ -5,10 +5,10 @@ use raftarium_sim::levels::Level;
 use serde_json::json;
 
 use super::*;
-use crate::facts::path::{ATTACK_MINUTES, LESSON_MINUTES, QUESTION_MINUTES};
-use crate::facts::results::Given;
-use crate::facts::route::Route;
+use crate::addresses::Route;
 use crate::fixture::{after, at, crash, in_static, open_tour, released, start};
+use crate::progress::path::{ATTACK_MINUTES, LESSON_MINUTES, QUESTION_MINUTES};
+use crate::results::Given;
 use crate::state::learn::attack::{AttackAction, OpenedLevel};
 use crate::state::learn::lesson::{Turn, time_for};
 use crate::state::learn::practice::PracticeAction;

@@ -6,8 +6,8 @@
 use raftarium_sim::core::Instant;
 use raftarium_sim::scenario::{Scenario, Step};
 
-use crate::facts::progress::{LESSONS, Progress};
-use crate::facts::saved_place::{Edition, SavedPlace};
+use crate::progress::saved_place::{Edition, SavedPlace};
+use crate::progress::{LESSONS, Progress};
 use crate::state::{Shelf, Wanted};
 
 /// The microsecond at which each beat of the first edition began, for each lesson. Links with `at=` refer to these runs.

@@ -12,7 +12,7 @@ mod tests;
 use raftarium_sim::scenario::Scenario;
 
 use crate::browser::storage;
-use crate::facts::progress::{Progress, TOUR};
+use crate::progress::{Progress, TOUR};
 use crate::state::learn::lesson::LessonState;
 use crate::state::{Shelf, Wanted};
 

@@ -4,9 +4,9 @@ use raftarium_sim::scenario::Scenario;
 use yew::Reducible;
 
 use super::*;
-use crate::facts::path::LESSON_MINUTES;
 use crate::facts::variables::Variable;
 use crate::fixture::files;
+use crate::progress::path::LESSON_MINUTES;
 use crate::state::address::{Address, Asked, parse};
 use crate::state::{OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, State, Wanted};
 

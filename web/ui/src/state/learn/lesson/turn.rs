@@ -5,8 +5,8 @@
 use raftarium_sim::View;
 use raftarium_sim::core::NodeId;
 
-use crate::facts::path::Station;
-use crate::facts::progress::Progress;
+use crate::progress::Progress;
+use crate::progress::path::Station;
 use crate::state::learn::lesson::{LessonState, Turn};
 use crate::state::{Selection, Wanted};
 

@@ -5,7 +5,7 @@ use raftarium_sim::practice::{Kind, Version};
 
 use super::record::Record;
 use super::{Generated, Practice, Scope};
-use crate::facts::route::Route;
+use crate::addresses::Route;
 use crate::state::address::{number, short};
 
 const PRACTICE: &str = "practice";

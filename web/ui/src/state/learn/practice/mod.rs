@@ -16,7 +16,7 @@ use raftarium_sim::practice::{Kind, Picks, Question, Scene};
 pub(crate) use self::generated::Generated;
 use self::record::Record;
 use crate::browser::random;
-use crate::facts::results::Given;
+use crate::results::Given;
 
 /// The displayed question.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,7 +2,7 @@ use raftarium_sim::practice::Version;
 
 use super::PracticeAction::{Back, Check, Next, Pick};
 use super::*;
-use crate::facts::route::Route;
+use crate::addresses::Route;
 
 fn first_of(kind: Kind) -> Practice {
     Practice::of(Generated { version: Version::LATEST, kind, seed: 1 })

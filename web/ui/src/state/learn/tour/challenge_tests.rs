@@ -7,10 +7,10 @@ use raftarium_sim::core::NodeId;
 use raftarium_sim::{ClientId, Command, Op};
 
 use crate::facts::names::leader;
-use crate::facts::tasks::Task;
 use crate::fixture::{self, after};
 use crate::state::learn::lesson::Turn;
 use crate::state::{Action, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, State};
+use crate::tasks::Task;
 
 const SCREENS: [&str; 4] = ["your-leader", "your-crashes", "your-candidate", "your-faults"];
 

@@ -9,8 +9,8 @@ use raftarium_sim::scenario::Name;
 use serde::Deserialize;
 
 use super::{Contents, Guide, Language, TOUR, Tour, screens};
-use crate::facts::saved_place::Edition;
 use crate::picture::primer::Concept;
+use crate::progress::saved_place::Edition;
 use crate::state::Wanted;
 use crate::state::learn::lesson::LessonState;
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use serde::Deserialize;
 
-use crate::facts::glossary::{Definition, Glossary};
 use crate::picture::primer::Words;
+use crate::widgets::glossary::{Definition, Glossary};
 
 type Texts = BTreeMap<String, String>;
 

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use crate::facts::progress::TOUR;
-use crate::facts::route::Route;
+use crate::addresses::Route;
+use crate::progress::TOUR;
 use crate::state::{Shelf, Wanted};
 
 const SCREEN: &str = "screen";

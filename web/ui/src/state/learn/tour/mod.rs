@@ -25,11 +25,11 @@ pub(crate) use self::language::Language;
 pub(crate) use self::link::TourLink;
 use self::screens::Branch;
 pub(crate) use self::screens::{Chapter, Screen};
-pub(crate) use crate::facts::progress::TOUR;
-use crate::facts::tasks::Task;
 use crate::picture::primer::Primer;
+pub(crate) use crate::progress::TOUR;
 use crate::state::Place;
 use crate::state::learn::lesson::LessonState;
+use crate::tasks::Task;
 
 /// The contents of the tour's files. Each list has at least one item.
 #[derive(Debug, PartialEq, Eq)]

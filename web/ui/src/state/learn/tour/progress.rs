@@ -2,8 +2,8 @@
 
 use super::{Chapter, Tour};
 use crate::browser::storage;
-use crate::facts::progress::{Progress, TOUR};
-use crate::facts::saved_place::SavedPlace;
+use crate::progress::saved_place::SavedPlace;
+use crate::progress::{Progress, TOUR};
 use crate::state::Wanted;
 
 /// The key of the screen that this tab shows under the address of the tour's beginning. `static/tour-opening.js` reads it too.

@@ -10,10 +10,10 @@ use raftarium_sim::stage::pace::reading_time;
 use serde_json::Value;
 
 use super::*;
-use crate::facts::progress::Progress;
 use crate::fixture::{self, after, released, tour_file};
 use crate::picture::primer::Concept;
 use crate::picture::words::Word;
+use crate::progress::Progress;
 use crate::state::learn::lesson::Turn;
 use crate::state::{OpenAction, PanelAction, PlaceAction, PlaybackAction, Selection, State, Wanted};
 

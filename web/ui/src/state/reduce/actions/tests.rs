@@ -7,10 +7,10 @@ use raftarium_sim::core::{Change, Instant, NodeId, Transition};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{ClientId, Command, Op, Retries};
 
-use crate::facts::forms::presets::preset;
-use crate::facts::forms::{Field, Form, Value, settings};
 use crate::facts::names::leader;
 use crate::fixture::{after, at, crash, start};
+use crate::forms::presets::preset;
+use crate::forms::{Field, Form, Value, settings};
 use crate::state::{Action, PanelAction, PlaybackAction, RunAction, Speed, State};
 
 fn settled() -> Rc<State> {

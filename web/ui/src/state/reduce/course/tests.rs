@@ -3,8 +3,8 @@
 use raftarium_sim::Command;
 
 use super::*;
-use crate::facts::progress::{LESSONS, Progress, TOUR};
 use crate::fixture::{self, after, fetched, files, start};
+use crate::progress::{LESSONS, Progress, TOUR};
 use crate::state::learn::attack::AttackAction;
 use crate::state::learn::lesson::{LessonState, Turn};
 use crate::state::{Action, OpenAction, PlaceAction, RunAction};
@@ -21,7 +21,7 @@ fn act(state: Rc<State>, action: impl Into<Action>) -> Rc<State> {
 fn visit(stored: &str) -> Rc<State> {
     let mut state = State::clone(&start());
     state.visitor.progress = Rc::new(Progress::read(stored));
-    state.visitor.ease.still = true;
+    state.visitor.accessibility.still = true;
     state.continue_course();
     fetched(Rc::new(state))
 }

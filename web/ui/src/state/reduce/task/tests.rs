@@ -6,8 +6,8 @@ use raftarium_sim::core::{Change, NodeId, Transition};
 use raftarium_sim::{ClientId, Command, Op, ReadBy};
 
 use super::*;
-use crate::facts::progress::Progress;
 use crate::fixture::{after, request, start};
+use crate::progress::Progress;
 use crate::state::PlaceAction;
 
 /// Commands, and the simulated milliseconds for which the learner then watches.

@@ -1,9 +1,9 @@
 use std::rc::Rc;
 
 use super::*;
-use crate::facts::path::LESSON_MINUTES_AFTER_TOUR;
-use crate::facts::progress::LESSONS;
 use crate::fixture::{after, files, start};
+use crate::progress::LESSONS;
+use crate::progress::path::LESSON_MINUTES_AFTER_TOUR;
 use crate::state::address::{Asked, parse};
 use crate::state::learn::lesson::Turn;
 use crate::state::learn::lesson::scenes::minutes_for;

@@ -1,0 +1,193 @@
+//! Explains why a server is a candidate, or why not (§5.2).
+
+use alloc::format;
+use alloc::vec::Vec;
+
+use raftarium_core::{CampaignError, Deadline, ElectionReason, Event, NodeId, Role, Timer};
+
+use super::expired::{expired, follows};
+use super::look::{Look, is_from};
+use super::{Cause, NotSo, Thing, leader, otherwise, round, server};
+use crate::model::command::Command;
+use crate::model::trace::{Record, TraceEvent};
+use crate::story::seconds;
+use crate::world::view::ServerView;
+
+pub(super) fn is_not(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, NotSo> {
+    match server.role {
+        None => Ok(server::stopped(look, server)),
+        Some(Role::PreCandidate) => {
+            let mut causes = round::missing(look, server);
+            let words = format!(
+                "{} first asks whether it could win, and needs a majority to say yes (§9.6 of the dissertation).",
+                server.id
+            );
+            causes.insert(0, Cause::new(words, Thing::Server(server.id)));
+            Ok(causes)
+        }
+        Some(Role::Candidate) => otherwise(format!("{} is a candidate of term {}.", server.id, server.term)),
+        Some(Role::Leader) => {
+            let mut causes = [leader::elected(look, server)].to_vec();
+            let words = format!("{} is already the leader, and a leader starts no election.", server.id);
+            causes.push(Cause::new(words, Thing::Server(server.id)));
+            Ok(causes)
+        }
+        Some(Role::Follower) => {
+            let mut causes: Vec<Cause> = server::paused(look, server).into_iter().collect();
+            causes.extend(waits(look, server));
+            let lost = look.last_event(server.id, &|event| {
+                matches!(event, Event::SteppedDown { was: Role::Candidate | Role::PreCandidate, term, .. } if *term == server.term)
+            });
+            causes.extend(lost.map(|lost| look.told(&lost)));
+            let known = server.leader.and_then(|leader| look.find(leader));
+            let leads = known.filter(|known| known.role == Some(Role::Leader) && known.term == server.term);
+            causes.extend(leads.map(|leads| leader::elected(look, leads)));
+            Ok(causes)
+        }
+    }
+}
+
+/// Returns the election timer of a follower, if it is the next timer to expire.
+pub(super) fn election_timer(server: &ServerView) -> Option<Deadline> {
+    let follows = server.role == Some(Role::Follower);
+    server.deadline.filter(|deadline| follows && deadline.timer == Timer::Election)
+}
+
+/// Explains why a follower does not become a candidate now.
+pub(super) fn waits(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
+    let (id, about) = (server.id, Thing::Server(server.id));
+    let Some(node) = look.node(id) else { return Vec::new() };
+    let mut causes = Vec::new();
+    if node.removed_at().is_some() {
+        let told = look.last_event(id, &|event| matches!(event, Event::Removed { .. }));
+        let words = format!(
+            "{id} knows that it was removed from the cluster, so it starts no elections (§4.2.3 of the dissertation)."
+        );
+        return [Cause::new(words, about).when(told.as_ref())].to_vec();
+    }
+    let now = look.machine(id).map_or(look.view.now, |machine| machine.clock.read(look.view.now));
+    if node.check_campaign(now) == Err(CampaignError::NotVoter) {
+        let changed = look.last_event(
+            id,
+            &|event| matches!(event, Event::MembershipChanged { membership } if !membership.is_voter(id)),
+        );
+        let what = if server.membership.is_learner(id) { "a learner" } else { "not a member of the cluster" };
+        let words = format!("{id} is {what}, and only voters can become candidates (§4.2.1 of the dissertation).");
+        return [Cause::new(words, about).when(changed.as_ref())].to_vec();
+    }
+    causes.extend(last_sign(look, server));
+    if let Some(deadline) = election_timer(server).filter(|_| !server.paused) {
+        let then = if node.config().settings().pre_vote {
+            "asks whether it could win an election (§9.6 of the dissertation)"
+        } else {
+            "becomes a candidate (§5.2)"
+        };
+        let until = seconds(deadline.at);
+        let words = format!(
+            "Its election timer expires at {until}. If {id} does not hear from a leader before then, it {then}."
+        );
+        causes.push(Cause::new(words, about).at(deadline.at));
+    } else if causes.is_empty() && !server.paused {
+        // Another timer of the server expires first.
+        causes.push(Cause::new(format!("{id} is a follower, and its election timer has not expired (§5.2)."), about));
+    }
+    causes
+}
+
+/// Returns the start of the server's last election or pre-vote. `None` if it has won or restarted since.
+pub(super) fn last_round(look: &Look<'_>, id: NodeId) -> Option<Record> {
+    let is_start = |record: &Record| match &record.what {
+        TraceEvent::Node { event: Event::ElectionStarted { .. } | Event::PreVoteStarted { .. }, .. } => Some(true),
+        TraceEvent::Started { .. } | TraceEvent::Node { event: Event::BecameLeader { .. }, .. } => Some(false),
+        _ => None,
+    };
+    let last = look.last(&|record| record.what.server() == Some(id) && is_start(record).is_some());
+    last.filter(|record| is_start(record) == Some(true))
+}
+
+/// Explains the last reset of a follower's election timer.
+fn last_sign(look: &Look<'_>, server: &ServerView) -> Option<Cause> {
+    let (id, since) = (server.id, election_timer(server)?.since);
+    let record = look.last(&|record| follows(look, record, id))?;
+    // The two times can differ slightly if the clock drifts, or if the timer started a step or two later.
+    let same = record.at.since(since).max(since.since(record.at)).as_millis() < 1;
+    if !same {
+        return None;
+    }
+    let words = if let TraceEvent::Delivered { .. } = record.what {
+        let from = server.leader?;
+        if !look.sending_of(&record).is_some_and(|sent| is_from(&sent, from)) {
+            return None;
+        }
+        format!(
+            "{id} has just heard from {from}, the leader of term {}, and restarted its election timer (§5.2).",
+            server.term
+        )
+    } else if let TraceEvent::Node { event: Event::VoteGranted { to, term }, .. } = &record.what {
+        if (server.vote, server.term, server.leader) == (Some(*to), *term, None) {
+            format!("{id} has voted for {to} in term {term}, and waits for the result (§5.2).")
+        } else {
+            format!("{id} last restarted its election timer when it voted for {to} in term {term} (§5.2).")
+        }
+    } else if matches!(record.what, TraceEvent::Started { .. }) && last_round(look, id).is_none() {
+        format!("{id} has started as a follower, and waits for a leader (§5.2).")
+    } else {
+        return None;
+    };
+    Some(Cause::new(words, Thing::Server(id)).when(Some(&record)))
+}
+
+pub(super) fn is(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, NotSo> {
+    let id = server.id;
+    let stood = match server.role {
+        Some(Role::Candidate) => {
+            look.last_event(id, &|event| matches!(event, Event::ElectionStarted { term, .. } if *term == server.term))
+        }
+        Some(Role::PreCandidate) => {
+            let next = server.term.next();
+            look.last_event(id, &|event| matches!(event, Event::PreVoteStarted { term, .. } if *term == next))
+        }
+        Some(Role::Follower | Role::Leader) | None => return otherwise(format!("{id} is not a candidate.")),
+    };
+    let mut causes = Vec::new();
+    match &stood {
+        Some(stood) => {
+            causes.push(look.told(stood));
+            causes.extend(before(look, stood, id));
+        }
+        None => causes.push(Cause::new(format!("{id} is a candidate in term {}.", server.term), Thing::Server(id))),
+    }
+    causes.extend(round::missing(look, server));
+    Ok(causes)
+}
+
+/// Explains why a server started the election in `stood`: its election timer expired, or another server or a command
+/// caused the election.
+pub(super) fn before(look: &Look<'_>, stood: &Record, id: NodeId) -> Vec<Cause> {
+    let mut causes = Vec::new();
+    let TraceEvent::Node {
+        event: Event::ElectionStarted { reason, .. } | Event::PreVoteStarted { reason, .. }, ..
+    } = &stood.what
+    else {
+        return causes;
+    };
+    match reason {
+        ElectionReason::Transfer => {
+            let chain = look.chain(stood.id);
+            let by = chain.iter().find(|record| {
+                matches!(&record.what, TraceEvent::Commanded(Command::Transfer { .. }))
+                    || matches!(&record.what, TraceEvent::Node { event: Event::TransferStarted { .. }, .. })
+            });
+            causes.extend(by.or(chain.get(1)).map(|by| look.told(by)));
+        }
+        ElectionReason::Requested => {
+            let chain = look.chain(stood.id);
+            let by = chain.iter().find(|record| matches!(record.what, TraceEvent::Commanded(_)));
+            causes.extend(by.map(|by| look.told(by)));
+        }
+        ElectionReason::Timeout => {
+            causes.extend(expired(look, stood, id));
+        }
+    }
+    causes
+}

@@ -1,0 +1,148 @@
+//! Beats: the parts of a run, each with a short text. The reader decides when the next beat begins.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use raftarium_core::{Instant, NodeId};
+
+use super::LessonError;
+use crate::files::scenario::{Ask, Focus, Group, Played, Scenario};
+use crate::model::run::Run;
+use crate::story::commanded;
+
+/// A run with its beats.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Path {
+    /// The run.
+    pub run: Run,
+    /// The beats, in order.
+    pub beats: Vec<Beat>,
+}
+
+/// A short text, and the part of the run that it describes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Beat {
+    /// The text.
+    pub says: String,
+    /// The beginning of the part.
+    pub from: Instant,
+    /// The end of the part.
+    pub until: Instant,
+    /// The moment that the text describes. Before it, the text is not true yet.
+    pub since: Instant,
+    /// The objects that the picture points at.
+    pub focus: Vec<Focus>,
+    /// The question at the end of the text.
+    pub question: Option<Question>,
+}
+
+/// A question to the reader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// The question.
+    pub text: String,
+    /// The possible answers.
+    pub choices: Vec<Choice>,
+    /// In place of answers: the size of the two groups of servers that the reader marks.
+    pub mark: Option<u32>,
+}
+
+/// An answer and its consequences.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// The answer.
+    pub text: String,
+    /// The server that stands for this answer in the picture.
+    pub server: Option<NodeId>,
+    /// Whether the answer is right.
+    pub right: bool,
+    /// The run that shows the consequences. It begins like the run of the question.
+    pub path: Path,
+}
+
+impl Question {
+    /// Whether the answers are the positions of a slider: there are at least three, none is right, and each one has beats.
+    #[must_use]
+    pub fn is_slider(&self) -> bool {
+        self.choices.len() > 2 && self.choices.iter().all(|choice| !choice.right && !choice.path.beats.is_empty())
+    }
+}
+
+impl Path {
+    /// Divides a run into beats, without its first `known` steps. Each step with a text or a question has a beat. In the
+    /// course, a question without a text joins the previous beat.
+    ///
+    /// In the course, a beat lasts until the next step with a text. Elsewhere, it stops as soon as its text is true. So the
+    /// wait for a step belongs to the beat of this step if it has a text, and otherwise to the previous beat. After
+    /// actions, a beat also shows their [direct effects](Played::end_of_effects). Actions without a text have a beat, too.
+    pub(super) fn new(scenario: &Scenario, known: usize, played: &Played) -> Result<Self, LessonError> {
+        let Played { timeline, reached } = played;
+        let is_story = !matches!(scenario.group, Group::Course | Group::Exam);
+        let mut path = Self { run: timeline.run(), beats: Vec::new() };
+        // The end of a mistake has its hint. The reader first learns the rule.
+        let is_mistake = scenario.group == Group::Mistakes;
+        let intro = if is_mistake { format!("The rule: {}", scenario.chapter) } else { scenario.look.clone() };
+        if is_story && known == 0 && !intro.is_empty() {
+            path.add(Instant::ZERO, intro);
+        }
+        let begins = known.checked_sub(1).and_then(|last| reached.get(last)).map_or(Instant::ZERO, |last| last.at);
+        for (number, (step, now)) in scenario.steps.iter().zip(reached).enumerate().skip(known) {
+            // The introduction lasts until the first event.
+            let is_first = number == 0 && step.when.is_none();
+            if !is_story || step.say.is_none() || is_first {
+                path.last_until(now.at);
+            }
+            let until = played.end_of_effects(number);
+            let did = || now.commands.iter().filter(|_| is_story).map(commanded).collect::<Vec<_>>().join(" ");
+            let says = step.say.clone().unwrap_or_else(did);
+            if says.is_empty() && step.ask.is_none() {
+                path.last_until(until);
+                continue;
+            }
+            let question = step.ask.as_ref().map(|ask| question(scenario, number, ask)).transpose()?;
+            let joins = !is_story && step.say.is_none();
+            if let Some(last) = path.beats.last_mut().filter(|last| joins && last.question.is_none()) {
+                last.question = question;
+                last.focus.extend(&step.focus);
+                continue;
+            }
+            let beat = path.add(until, says);
+            beat.from = if is_story { beat.from.max(begins) } else { now.at };
+            beat.since = now.at;
+            (beat.focus, beat.question) = (step.focus.clone(), question);
+        }
+        Ok(path)
+    }
+
+    /// Lets the last beat continue until this time. A question ends at its own moment.
+    pub(super) fn last_until(&mut self, until: Instant) {
+        if let Some(beat) = self.beats.last_mut().filter(|beat| beat.question.is_none()) {
+            beat.until = until;
+        }
+    }
+
+    /// Adds a beat, which begins where the previous one stops.
+    pub(super) fn add(&mut self, until: Instant, says: String) -> &mut Beat {
+        let from = self.beats.last().map_or(Instant::ZERO, |beat| beat.until);
+        self.beats.push(Beat { says, from, until, since: from, focus: Vec::new(), question: None });
+        self.beats.last_mut().expect("just added")
+    }
+}
+
+/// Plays the answers to the question in step `number`.
+fn question(scenario: &Scenario, number: usize, ask: &Ask) -> Result<Question, LessonError> {
+    let choices = ask.answers.iter().map(|answer| {
+        let known = if answer.world.is_some() { 0 } else { number + 1 };
+        let answered = Scenario { look: String::new(), ..scenario.answered(number, answer) };
+        let played = answered.play().map_err(|failure| LessonError::Scenario { reason: failure.to_string() })?;
+        Ok(Choice {
+            text: answer.text.clone(),
+            server: answer.server.map(|name| name.0),
+            right: answer.right,
+            path: Path::new(&answered, known, &played)?,
+        })
+    });
+    let (text, choices) = (ask.question.clone(), choices.collect::<Result<_, LessonError>>()?);
+    Ok(Question { text, choices, mark: ask.mark })
+}

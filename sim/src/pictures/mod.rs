@@ -1,0 +1,6 @@
+//! What every frontend draws in the same way: logs, charts, and the headline and the pace of a playing run.
+
+pub mod chart;
+pub mod notation;
+#[doc(hidden)]
+pub mod stage;

@@ -1,0 +1,58 @@
+//! The large sentence of the stage, which follows every change of the view.
+
+use alloc::rc::Rc;
+
+use crate::story::{Line, Meter, Story};
+use crate::world::view::View;
+
+/// The sentence about the displayed moment.
+#[derive(Clone, Debug)]
+pub struct Headline {
+    /// The sentence.
+    pub line: Rc<Line>,
+    /// The meter beside it in the lab.
+    pub meter: Option<Rc<Meter>>,
+    /// The number of words that have appeared in this run's headlines so far. A first sentence that stays counts once.
+    pub words_shown: u64,
+}
+
+impl Headline {
+    /// Returns the headline of `view`, which is the moment that `story` has followed.
+    #[must_use]
+    pub fn new(story: &Story, view: &View) -> Self {
+        let line = story.headline(view);
+        Self { words_shown: words(&line.text), meter: story.meter(view, &line).map(Rc::new), line: Rc::new(line) }
+    }
+
+    /// Follows the story to the moment of `view`.
+    pub fn update(&mut self, story: &Story, view: &View) {
+        let line = story.headline(view);
+        let meter = story.meter(view, &line);
+        if meter.as_ref() != self.meter.as_deref() {
+            self.meter = meter.map(Rc::new);
+        }
+        if line != *self.line {
+            self.words_shown += words(new_part(&line, &self.line));
+            self.line = Rc::new(line);
+        }
+    }
+}
+
+/// Returns the sentences of `line` that a reader of `before` has not read yet.
+#[must_use]
+pub fn new_part<'a>(line: &'a Line, before: &Line) -> &'a str {
+    if line.lead() != before.lead() {
+        &line.text
+    } else if line.detail() != before.detail() {
+        line.detail()
+    } else {
+        ""
+    }
+}
+
+/// Counts the words of a text. Chinese and Japanese have no spaces, and about two characters in a word.
+#[must_use]
+pub fn words(text: &str) -> u64 {
+    let characters = text.chars().filter(|letter| ('\u{3040}'..'\u{a000}').contains(letter)).count();
+    (text.split_whitespace().count() + characters / 2) as u64
+}

@@ -1,0 +1,131 @@
+//! Describes events in words, for every frontend.
+
+mod changes;
+mod episodes;
+pub(crate) mod links;
+pub mod packet;
+mod sentence;
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use crate::checks::linear::numbered;
+use crate::model::command::Command;
+use crate::model::naming::Naming;
+use crate::model::op::Op;
+use crate::model::order::Order;
+use crate::model::request::{Request, RequestId};
+use crate::model::text::shorten;
+pub use crate::model::text::{commas, count, list, seconds, thousands};
+use crate::model::trace::{Record, RecordId, TraceEvent};
+use crate::world::World;
+#[doc(hidden)]
+pub use episodes::{Counts, Group, Meter};
+pub use episodes::{LINES_KEPT, Line, Story, Topic};
+#[doc(hidden)]
+pub use sentence::late::{Ignored, ignored};
+pub(crate) use sentence::stepped_down;
+#[doc(hidden)]
+pub use sentence::{command_clause, command_label, is_new_server};
+pub use sentence::{commanded, sentence, sentence_in};
+
+/// Whether the start of a server is a restart. The first start has no cause.
+#[must_use]
+pub const fn is_restart(record: &Record) -> bool {
+    record.cause.is_some()
+}
+
+/// Whether the record is an executed command.
+#[must_use]
+pub const fn is_command(record: &Record) -> bool {
+    matches!(record.what, TraceEvent::Commanded(_))
+}
+
+/// Whether the command is a fault. The story of a broken rule leads back to its faults.
+#[must_use]
+pub const fn is_fault(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Crash { .. }
+            | Command::Kill { .. }
+            | Command::CrashAfter { .. }
+            | Command::Pause { .. }
+            | Command::Cut { .. }
+            | Command::Partition { .. }
+            | Command::Isolate { .. }
+            | Command::Clog { .. }
+            | Command::Filter { .. }
+            | Command::Delay { .. }
+            | Command::SetLink { .. }
+            | Command::SetAllLinks { .. }
+            | Command::Packet { .. }
+            | Command::Wipe { .. }
+            | Command::SetDisk { .. }
+            | Command::FlipBit { .. }
+            | Command::SetClock { .. }
+            | Command::JumpClock { .. }
+            | Command::MakeMistakes { .. }
+    )
+}
+
+/// Returns the causes of a record together with all earlier faults, oldest first. The causes come from
+/// [`Timeline::causes`](crate::Timeline::causes). They lack some faults that matter: a lost message causes no further
+/// records.
+#[must_use]
+pub fn chain<'a>(causes: &[&'a Record], records: &'a [Record]) -> Vec<&'a Record> {
+    let Some(last) = causes.first() else { return Vec::new() };
+    let is_fault = |record: &&Record| matches!(&record.what, TraceEvent::Commanded(command) if is_fault(command));
+    let faults = records.iter().take_while(|record| record.id < last.id).filter(is_fault);
+    let mut chain: Vec<&Record> = causes.iter().copied().chain(faults).collect();
+    chain.order_by_key(|record| record.id);
+    chain.dedup_by_key(|record| record.id);
+    chain
+}
+
+/// Describes an operation: `put x=1`.
+#[must_use]
+pub fn asked(op: &Op) -> String {
+    match op {
+        Op::Put { key, value } => format!("put {key}={}", shorten(value)),
+        Op::CompareAndSet { key, expected: Some(expected), value } => {
+            format!("set {key}={} if it is {}", shorten(value), shorten(expected))
+        }
+        Op::CompareAndSet { key, expected: None, value } => format!("set {key}={} if it has no value", shorten(value)),
+        Op::Increment { .. } => format!("add {op}"),
+        Op::Get { .. } | Op::Delete { .. } | Op::Read { .. } => op.to_string(),
+    }
+}
+
+/// Replaces the numbers of requests in `text` with descriptions: `R3` becomes `C5’s “read k1”`.
+#[must_use]
+#[deprecated(since = "0.1.4", note = "use `violation_after`, which does not mistake a key such as R3 for a request")]
+pub fn with_requests(text: &str, requests: &[Request]) -> String {
+    let named = |word: &str| {
+        let number = word.strip_prefix('R')?;
+        let digits = number.trim_end_matches([',', ';', '.']);
+        let id = RequestId(digits.parse().ok()?);
+        let request = requests.iter().find(|request| request.id == id)?;
+        Some(format!("{}’s “{}”{}", request.client, asked(&request.op), &number[digits.len()..]))
+    };
+    let words: Vec<String> = text.split(' ').map(|word| named(word).unwrap_or_else(|| word.to_string())).collect();
+    words.join(" ")
+}
+
+/// Describes the violation that `world` found after the record `after`, which is its
+/// [`Violation::after`](crate::Violation::after). Where the story in the trace says `R3`, this text says `C5’s “read k1”`.
+///
+/// Returns `None` if the checks of this world found no violation there.
+#[must_use]
+pub fn violation_after(world: &World, after: RecordId) -> Option<String> {
+    violation_with_names(world, after, Naming::IDS)
+}
+
+/// Like [`violation_after`], for servers that have names.
+pub(crate) fn violation_with_names(world: &World, after: RecordId, names: Naming<'_>) -> Option<String> {
+    let name = |id: RequestId| match world.requests().iter().find(|request| request.id == id) {
+        Some(request) => format!("{}’s “{}”", request.client, asked(&request.op)),
+        None => numbered(id),
+    };
+    Some(world.breach(after)?.text(names, &name))
+}
