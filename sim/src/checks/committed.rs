@@ -15,7 +15,7 @@ use crate::model::rule::Rule;
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Committed {
     /// Starts after `start`.
-    entries: History<Entry>,
+    entries: History<CommittedEntry>,
     /// The last entry before the start of a recording, or index 0.
     start: EntryId,
     seen: Sorted<NodeId, LogIndex>,
@@ -24,7 +24,7 @@ pub(super) struct Committed {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Entry {
+struct CommittedEntry {
     id: EntryId,
     /// The term of the first server that was seen to have committed the entry.
     in_term: Term,
@@ -83,7 +83,7 @@ impl Committed {
             let Some(position) = self.place(entry.id) else { continue };
             match self.entries.get(position) {
                 None if position == self.entries.len() => {
-                    let committed = Entry { id: entry.id, in_term: hard_state.term, by: id };
+                    let committed = CommittedEntry { id: entry.id, in_term: hard_state.term, by: id };
                     self.entries.push(committed);
                     findings.extend(nodes.clone().filter_map(|leader| missing(leader, committed)));
                 }
@@ -105,7 +105,7 @@ impl Committed {
     }
 }
 
-fn missing(leader: &Node, entry: Entry) -> Option<Finding> {
+fn missing(leader: &Node, entry: CommittedEntry) -> Option<Finding> {
     let term = leader.hard_state().term;
     let must_have = leader.role() == Role::Leader && term > entry.in_term && leader.log().base().index < entry.id.index;
     (must_have && !leader.log().contains(entry.id)).then(|| Finding {

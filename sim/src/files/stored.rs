@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raftarium_core::Instant;
 
 use crate::files::share::aims::{self, Aimed};
-use crate::files::share::found::{Found, Moment};
+use crate::files::share::found::{FindingTime, Found};
 use crate::files::share::likeness::{self, Comparison, Likeness};
 use crate::files::share::trace::{self, Saved};
 use crate::files::share::{ShareError, Shared, file, packed, plain, repair, unpacked_text};
@@ -189,7 +189,7 @@ impl Stored {
         // A trace can differ in events that its check ignores. Its hash covers them.
         let found = match self.trace.as_ref().filter(|_| !is_same) {
             Some(saved) => {
-                let finding = Some(Moment { at: saved.check.until() });
+                let finding = Some(FindingTime { at: saved.check.until() });
                 Some(Found { check: None, hash: Some(saved.hash.clone()), finding })
             }
             None => self.found.clone(),

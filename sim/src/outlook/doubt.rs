@@ -9,7 +9,7 @@ use super::log::majority;
 use super::pending::{Logs, messages};
 use crate::model::command::{Command, Timed};
 use crate::world::World;
-use crate::world::disk::Content;
+use crate::world::disk::WriteContent;
 use crate::world::server::Server;
 
 /// The reason why nothing can be claimed.
@@ -98,8 +98,8 @@ fn all_entries(world: &World) -> impl Iterator<Item = &Entry> {
     let in_memory = servers.clone().filter_map(Server::node).flat_map(|node| node.log().after_snapshot());
     let on_disk = servers.clone().flat_map(|server| &server.disk.durable().entries);
     let in_writes = servers.flat_map(|server| server.disk.unfinished()).flat_map(|write| match write {
-        Content::Persist { entries, .. } => entries.as_slice(),
-        Content::Snapshot(_) => &[],
+        WriteContent::Persist { entries, .. } => entries.as_slice(),
+        WriteContent::Snapshot(_) => &[],
     });
     let in_messages = messages(world).into_iter().flat_map(|message| match &message.body {
         Body::AppendRequest(request) => request.entries.as_slice(),

@@ -33,7 +33,7 @@ use self::doubt::Doubt;
 use self::log::Log;
 use self::pending::Logs;
 use self::plan::Plan;
-use self::reasons::Cluster;
+use self::reasons::VoterLogs;
 use crate::model::command::Timed;
 use crate::model::naming::Naming;
 use crate::model::order::Order;
@@ -164,8 +164,8 @@ impl Outlook {
         self.starts.len() - 1
     }
 
-    pub(crate) fn cluster(&self, start: usize) -> Cluster<'_> {
-        Cluster { ids: &self.ids, logs: &self.starts[start], naming: Naming(&self.names) }
+    pub(crate) fn cluster(&self, start: usize) -> VoterLogs<'_> {
+        VoterLogs { ids: &self.ids, logs: &self.starts[start], naming: Naming(&self.names) }
     }
 
     /// Whether a log can never win.

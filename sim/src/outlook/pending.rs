@@ -10,7 +10,7 @@ use raftarium_core::{Body, Entry, EntryId, HardState, LogIndex, Message, Node, N
 
 use super::log::{Log, majority};
 use crate::world::World;
-use crate::world::disk::Content;
+use crate::world::disk::WriteContent;
 use crate::world::server::Server;
 
 /// The logs of a world, with the entries that snapshots cover.
@@ -92,7 +92,7 @@ impl<'a> Logs<'a> {
         let mut log = self.on_disk(server);
         let mut logs = vec![self.current(server), log.clone()];
         for write in server.disk.unfinished() {
-            let Content::Persist { snapshot, entries, .. } = write else { continue };
+            let WriteContent::Persist { snapshot, entries, .. } = write else { continue };
             if let Some(snapshot) = snapshot.as_ref().filter(|snapshot| !log.contains(snapshot.last)) {
                 log = self.covered(snapshot.last);
             }

@@ -15,7 +15,7 @@ use crate::model::text::{count, list, subject};
 
 /// Voters with their logs.
 #[derive(Clone, Copy)]
-pub(crate) struct Cluster<'a> {
+pub(crate) struct VoterLogs<'a> {
     pub(crate) ids: &'a [NodeId],
     pub(crate) logs: &'a [Log],
     pub(crate) naming: Naming<'a>,
@@ -35,7 +35,7 @@ pub(crate) fn ends(last: EntryId) -> String {
     }
 }
 
-impl Cluster<'_> {
+impl VoterLogs<'_> {
     pub(crate) fn name(&self, server: usize) -> Name<'_> {
         self.naming.of(self.ids[server])
     }

@@ -73,7 +73,7 @@ pub fn find(worlds: &[&World]) -> Result<SplitVote, NoSplitVote> {
         for moment in 0..MOMENTS {
             let wait = heartbeat * 2 / 5 * moment;
             let starts: Vec<World> = worlds.iter().map(|world| copy_after(world, wait)).collect();
-            let scene = Scene::of(&starts)?;
+            let scene = SplitSetup::of(&starts)?;
 
             // Waiting leaves the latencies between the followers as they are, so each moment continues with other sets.
             let sets = sets_of(&scene.voters, count);
@@ -111,7 +111,7 @@ fn run_for(world: &mut World, duration: Duration) {
 }
 
 /// What all tries of one moment share.
-struct Scene {
+struct SplitSetup {
     membership: Membership,
     /// The commands that take the leaders away.
     preparation: Vec<Command>,
@@ -119,7 +119,7 @@ struct Scene {
     voters: Vec<NodeId>,
 }
 
-impl Scene {
+impl SplitSetup {
     fn of(worlds: &[World]) -> Result<Self, NoSplitVote> {
         let statuses: Vec<_> = worlds.iter().map(World::status).collect();
         let Some(status) = statuses.first() else { return Err(NoSplitVote::NotFound) };

@@ -12,7 +12,7 @@ use super::scenes::Demo;
 use super::{Choice, Kind, Look, Picks, Picture, Question, Row, Scene, first, traps};
 use crate::model::text::count;
 use crate::swarm::dice::Dice;
-use crate::whiteboard::{Board, Verdict};
+use crate::whiteboard::{Board, OriginVerdict};
 
 /// The logs are so small that a test can search through all runs.
 const LENGTH_MAX: u64 = 4;
@@ -129,12 +129,12 @@ fn choice(name: &str, board: Board, sort: Sort) -> Option<Choice> {
     }
 
     let (brief, reason, demo) = match (board.verdict(), sort) {
-        (Verdict::Possible(reigns), Sort::Possible) => {
+        (OriginVerdict::Possible(reigns), Sort::Possible) => {
             let elections = count(reigns.len() as u64, "election", "elections");
             ("can arise", format!("A run with {elections} leads to these three logs."), Demo::History)
         }
-        (Verdict::Contradictory(flaw), Sort::FallingTerms | Sort::Mismatch)
-        | (Verdict::Impossible(flaw), Sort::NoElection) => {
+        (OriginVerdict::Contradictory(flaw), Sort::FallingTerms | Sort::Mismatch)
+        | (OriginVerdict::Impossible(flaw), Sort::NoElection) => {
             let whole = Picture::of_board(&board);
             let mut broken = whole.clone();
             for place in flaw.places(&board) {

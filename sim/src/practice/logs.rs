@@ -9,7 +9,7 @@ use raftarium_core::{EntryId, LogIndex, Term};
 use crate::outlook::log::{Log, majority};
 use crate::outlook::plan::can_win;
 use crate::swarm::dice::Dice;
-use crate::whiteboard::{Board, Members, Server, Verdict, id_of};
+use crate::whiteboard::{Board, Members, OriginVerdict, Server, id_of};
 
 /// The chance that a follower gets entries in a troubled term. With more, logs seldom conflict.
 const REACHED_PERCENT: u64 = 35;
@@ -132,5 +132,5 @@ pub(super) fn asking(board: &Board, question: String) -> Board {
 }
 
 pub(super) fn can_arise(board: &Board) -> bool {
-    matches!(board.verdict(), Verdict::Possible(_))
+    matches!(board.verdict(), OriginVerdict::Possible(_))
 }

@@ -127,12 +127,12 @@ fn stored(server: &ServerView, key: &str) -> Option<String> {
 }
 
 /// The server at one moment.
-struct Moment {
+struct ServerAtStep {
     view: ServerView,
     row: Row,
 }
 
-impl Moment {
+impl ServerAtStep {
     fn of(walk: &Walk, server: NodeId) -> Self {
         let state = walk.states().swap_remove(position(server));
         let view = walk.view().servers.swap_remove(position(server));
@@ -200,7 +200,7 @@ fn draft(dice: &mut Dice, stay: [bool; SHOWN]) -> Option<Question> {
     let walk = &mut Walk::start(&board)?;
     let mut play = |steps: &[Step]| {
         walk.play(steps)?;
-        Some(Moment::of(walk, server))
+        Some(ServerAtStep::of(walk, server))
     };
 
     let steps = board.steps();
@@ -270,7 +270,12 @@ fn draft(dice: &mut Dice, stay: [bool; SHOWN]) -> Option<Question> {
 }
 
 /// Chooses variables that stay the same or change, as `stay` demands. `None` if one sort has too few.
-fn choose(dice: &mut Dice, stay: [bool; SHOWN], before: &Moment, after: &Moment) -> Option<Vec<&'static Variable>> {
+fn choose(
+    dice: &mut Dice,
+    stay: [bool; SHOWN],
+    before: &ServerAtStep,
+    after: &ServerAtStep,
+) -> Option<Vec<&'static Variable>> {
     let mut left = Vec::from_iter(VARIABLES.iter().filter(|variable| (variable.value)(&before.view).is_some()));
     dice.shuffle(&mut left);
 

@@ -138,11 +138,11 @@ fn leads(status: &ClusterStatus) -> bool {
     status.leader.is_some() && status.works_without(|_| false)
 }
 
-struct Cluster {
+struct RehearsedCluster {
     driver: Driver,
 }
 
-impl Cluster {
+impl RehearsedCluster {
     fn order(&mut self, command: Command) {
         // A command can come too late, for example after its leader has stepped down. The operator then looks again.
         let _ = self.driver.schedule(self.driver.world().earliest_command(), command);
@@ -230,7 +230,7 @@ impl Rehearsal {
         world.add_costs(COMMAND_BYTES, Duration::ZERO);
         let mut opening = Vec::from_iter(self.down.iter().map(|&server| Command::Crash { server }));
         opening.extend(leader.map(|server| Command::TimeOut { server }));
-        let mut cluster = Cluster { driver: Driver::go_on(world, opening) };
+        let mut cluster = RehearsedCluster { driver: Driver::go_on(world, opening) };
         for &(at, server) in crashes {
             let at = at.max(cluster.driver.world().earliest_command());
             let _ = cluster.driver.schedule(at, Command::Crash { server });

@@ -29,7 +29,7 @@ use crate::model::trace::{LossReason, Record, RecordId, TraceEvent};
 pub struct Watch {
     coverage: Coverage,
     /// The servers, starting with S1.
-    servers: Vec<Server>,
+    servers: Vec<WatchedServer>,
     /// The route, the kind and the sending time of each packet, indexed by packet number.
     packets: Vec<(Way, PacketKind, Instant)>,
     /// The duplicated packets that are still in flight.
@@ -65,7 +65,7 @@ fn ways(host: &HostSettings) -> impl Iterator<Item = Sight> {
 
 /// The tracked state of a server.
 #[derive(Clone, Debug, Default)]
-struct Server {
+struct WatchedServer {
     up: bool,
     leads: Option<Term>,
     snapshots: u32,
@@ -76,7 +76,7 @@ struct Server {
     fuse: bool,
 }
 
-impl Server {
+impl WatchedServer {
     fn is_joint(&self) -> bool {
         self.membership.as_ref().is_some_and(Membership::is_joint)
     }
@@ -107,7 +107,9 @@ impl Watch {
         coverage.saw_all(setup.hosts.iter().flat_map(ways));
         Self {
             coverage,
-            servers: (0..setup.servers).map(|_| Server { membership: first.clone(), ..Server::default() }).collect(),
+            servers: (0..setup.servers)
+                .map(|_| WatchedServer { membership: first.clone(), ..WatchedServer::default() })
+                .collect(),
             packets: Vec::new(),
             copies: SortedSet::new(),
             last: vec![PacketId(0); Way::ENDS * Way::ENDS],
@@ -133,7 +135,7 @@ impl Watch {
                     self.doubling = Some(record.id);
                 }
                 if let Command::AddServer = command {
-                    self.servers.push(Server::default());
+                    self.servers.push(WatchedServer::default());
                 } else if let Command::CrashAfter { server, .. } = command {
                     self.servers[position(*server)].fuse = true;
                 }
@@ -268,7 +270,7 @@ impl Watch {
     }
 
     fn event(&mut self, id: NodeId, event: &Event) {
-        let leads_on = |server: &Server| server.leads.is_some();
+        let leads_on = |server: &WatchedServer| server.leads.is_some();
         let sight = match event {
             Event::BecameLeader { term } => {
                 if self.servers.iter().any(leads_on) {

@@ -12,7 +12,7 @@ use raftarium_core::EntryId;
 
 use super::answer::{Role, State};
 use super::board::{Board, Members};
-use super::stage::Stage;
+use super::stage::ManualWorld;
 use crate::outlook::Outlook;
 use crate::outlook::log::{Log, majority};
 
@@ -37,7 +37,7 @@ impl Commitments {
     }
 
     /// Returns the servers of a stage, after taking note of the entries that its leaders have committed.
-    pub(super) fn follow(&mut self, stage: &Stage) -> Vec<State> {
+    pub(super) fn follow(&mut self, stage: &ManualWorld) -> Vec<State> {
         let mut states = stage.states();
         self.mark(&mut states);
 
@@ -53,7 +53,7 @@ impl Commitments {
 
     /// Returns a log up to the highest entry that its own leader has copied to a majority, unless `states` already call
     /// that entry committed.
-    fn newly_committed(&self, stage: &Stage, states: &[State]) -> Option<Log> {
+    fn newly_committed(&self, stage: &ManualWorld, states: &[State]) -> Option<Log> {
         let mut highest: Option<(usize, EntryId)> = None;
         for (position, state) in states.iter().enumerate() {
             if state.role != Role::Leader && !self.knows_terms {

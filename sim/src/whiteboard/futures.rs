@@ -10,7 +10,7 @@ use super::answer::{EntryAnswer, Role, ServerAnswer, State};
 use super::board::{Board, Members, id_of};
 use super::names::Names;
 use super::proof::{self, Goal, Opening};
-use super::stage::Stage;
+use super::stage::ManualWorld;
 use super::standing::{Commit, Standing};
 use super::step::Step;
 use crate::outlook::doubt::Doubt;
@@ -21,15 +21,15 @@ const UNREAD: &str = "A line was not understood, and it may describe other logs 
 
 pub(super) struct Futures<'a> {
     names: &'a Names,
-    stage: Option<&'a Stage>,
+    stage: Option<&'a ManualWorld>,
     /// The stage and its outlook, or the reason why nothing can be claimed.
-    known: Result<(&'a Stage, Outlook), Doubt>,
+    known: Result<(&'a ManualWorld, Outlook), Doubt>,
     /// Other starts of the outlook, each with its position there.
     openings: Vec<(usize, Opening)>,
 }
 
 impl<'a> Futures<'a> {
-    pub(super) fn of(stage: Option<&'a Stage>, names: &'a Names, members: Members) -> Self {
+    pub(super) fn of(stage: Option<&'a ManualWorld>, names: &'a Names, members: Members) -> Self {
         let trusted = match stage {
             _ if members == Members::Changing => Err(Doubt::Members),
             Some(stage) if !stage.changes().is_empty() => Err(Doubt::RuleOff),
@@ -52,7 +52,7 @@ impl<'a> Futures<'a> {
     }
 
     /// Returns the stage and its outlook if their plans can become steps. A plan takes each server for a voter.
-    fn plannable(&self) -> Option<&(&'a Stage, Outlook)> {
+    fn plannable(&self) -> Option<&(&'a ManualWorld, Outlook)> {
         self.known.as_ref().ok().filter(|(stage, _)| !stage.have_members_changed())
     }
 

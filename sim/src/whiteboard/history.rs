@@ -54,7 +54,7 @@ pub(super) struct Leader {
     pub(super) opponents: Vec<usize>,
 }
 
-pub(super) enum Outcome {
+pub(super) enum HistoryOutcome {
     /// The terms, from the first to the last. No history that the search knows has fewer.
     Found(Vec<Reign>),
     Impossible(Obstacle),
@@ -89,7 +89,7 @@ struct Visit {
     logs: Vec<(LogIndex, Term)>,
 }
 
-struct Search<'a> {
+struct HistorySearch<'a> {
     facts: &'a Facts,
     rules: Rules,
     visited: BTreeSet<Visit>,
@@ -98,21 +98,21 @@ struct Search<'a> {
 }
 
 /// The logs must [fit](Log::fits) each other, and each leader must have all entries of its term.
-pub(super) fn search(logs: &[Log], facts: &Facts) -> Outcome {
-    let new = |rules| Search { facts, rules, visited: BTreeSet::new(), obstacle: None };
+pub(super) fn search(logs: &[Log], facts: &Facts) -> HistoryOutcome {
+    let new = |rules| HistorySearch { facts, rules, visited: BTreeSet::new(), obstacle: None };
 
     // Each term without entries empties at least one log.
     let mut strict = new(Rules::Strict);
     if let Some(reigns) = (0..logs.len()).find_map(|extra_terms| strict.undo(logs, Term::MAX, extra_terms)) {
-        return Outcome::Found(reigns);
+        return HistoryOutcome::Found(reigns);
     }
 
     let mut lenient = new(Rules::Lenient);
     let is_refuted = lenient.undo(logs, Term::MAX, logs.len()).is_none() && lenient.visited.len() < BUDGET;
-    strict.obstacle.filter(|_| is_refuted).map_or(Outcome::Unknown, Outcome::Impossible)
+    strict.obstacle.filter(|_| is_refuted).map_or(HistoryOutcome::Unknown, HistoryOutcome::Impossible)
 }
 
-impl Search<'_> {
+impl HistorySearch<'_> {
     /// Returns the terms up to `latest` that lead to these logs. At most `extra_terms` of them may be without a trace.
     fn undo(&mut self, logs: &[Log], latest: Term, extra_terms: usize) -> Option<Vec<Reign>> {
         let led = self.facts.leaders.iter().map(|leader| leader.term).filter(|term| *term <= latest);

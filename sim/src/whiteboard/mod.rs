@@ -74,11 +74,11 @@ pub use self::examples::{EXAMPLES, Example};
 use self::futures::Futures;
 pub use self::harm::{Harm, HarmKind, HarmProgress, HarmSearch, OwnRule};
 use self::origin::Origin;
-pub(crate) use self::origin::Verdict;
+pub(crate) use self::origin::OriginVerdict;
 #[doc(hidden)]
 pub use self::read::upgrade_from;
 pub use self::read::{ReadError, TEXT_MAX, Unread, read, upgrade};
-use self::stage::{Call, Refusal, Report, Stage};
+use self::stage::{Call, ManualWorld, Refusal, Report};
 pub use self::verdict::Subject;
 use crate::model::text::count;
 use crate::outlook::plan::Reign;
@@ -95,7 +95,7 @@ pub struct Whiteboard {
     refusal: Option<Refusal>,
     step: usize,
     /// The stage at the current step, or the reason why no run can begin.
-    stage: Result<Stage, Refusal>,
+    stage: Result<ManualWorld, Refusal>,
 }
 
 /// The servers after a line.
@@ -132,8 +132,10 @@ impl Whiteboard {
         assert!(!board.servers.is_empty(), "a board has servers");
         let origin = Origin::of(&board);
         let stage = match &origin.verdict {
-            Verdict::Contradictory(_) => Err("No run can begin with these logs, because they break a rule.".into()),
-            _ => Stage::start(&board, &origin),
+            OriginVerdict::Contradictory(_) => {
+                Err("No run can begin with these logs, because they break a rule.".into())
+            }
+            _ => ManualWorld::start(&board, &origin),
         };
 
         let mut commitments = Commitments::of(&board);
@@ -213,9 +215,9 @@ impl Whiteboard {
             verdict: String::new(),
             cluster: electorate.cluster(),
             possible: match self.origin.verdict {
-                Verdict::Possible(_) => Some(true),
-                Verdict::Impossible(_) | Verdict::Contradictory(_) => Some(false),
-                Verdict::Unknown(_) => None,
+                OriginVerdict::Possible(_) => Some(true),
+                OriginVerdict::Impossible(_) | OriginVerdict::Contradictory(_) => Some(false),
+                OriginVerdict::Unknown(_) => None,
             },
             can_win: servers
                 .iter()
@@ -275,10 +277,10 @@ impl Whiteboard {
             "The logs at the start"
         };
         let (headline, reason, entries) = match &self.origin.verdict {
-            Verdict::Possible(reigns) if reigns.is_empty() => {
+            OriginVerdict::Possible(reigns) if reigns.is_empty() => {
                 ("Each cluster begins with empty logs.".into(), String::new(), Vec::new())
             }
-            Verdict::Possible(reigns) => {
+            OriginVerdict::Possible(reigns) => {
                 let last = self.origin.last_term();
                 let deposed = self.origin.leaders.iter().filter(|leader| leader.term < last);
                 let deposed = deposed.map(|leader| {
@@ -294,7 +296,7 @@ impl Whiteboard {
                 );
                 (format!("{logs} can arise."), reason, Vec::new())
             }
-            Verdict::Impossible(flaw) | Verdict::Contradictory(flaw) => {
+            OriginVerdict::Impossible(flaw) | OriginVerdict::Contradictory(flaw) => {
                 let (mut sentences, mut places) = (Vec::new(), Vec::new());
                 for flaw in [flaw].into_iter().chain(&Origin::further_flaws(&self.board, flaw)) {
                     sentences.push(flaw.text(&self.board));
@@ -315,7 +317,7 @@ impl Whiteboard {
                 let rules = if self.board.changes.is_empty() { "" } else { " under Raft's own rules" };
                 (format!("{logs} can't arise{rules}."), sentences.join(" "), places)
             }
-            Verdict::Unknown(reason) => {
+            OriginVerdict::Unknown(reason) => {
                 (format!("{logs} may or may not arise: the whiteboard can't tell."), reason.to_string(), Vec::new())
             }
         };
@@ -347,7 +349,7 @@ impl Whiteboard {
         format!("{}\n{}# These are the logs of the question.\n", start.logs_text(), steps.collect::<String>())
     }
 
-    fn messages(&self, stage: &Stage) -> Vec<MessageAnswer> {
+    fn messages(&self, stage: &ManualWorld) -> Vec<MessageAnswer> {
         let names = self.board.names();
         let mut answers = Vec::new();
         for (waiting, choice) in stage.waiting().into_iter().zip(proof::waiting_places(stage)) {
@@ -364,7 +366,7 @@ impl Whiteboard {
 }
 
 impl Frame {
-    fn of(stage: &Stage, report: Report, commitments: &mut Commitments) -> Self {
+    fn of(stage: &ManualWorld, report: Report, commitments: &mut Commitments) -> Self {
         Self { at: stage.world().now(), states: commitments.follow(stage), report }
     }
 }

@@ -9,7 +9,7 @@ use raftarium_core::Term;
 
 use super::board::{Board, Members, Server, Status, id_of};
 use super::flaws::{self, Flaw};
-use super::history::{self, Facts, Leader, Outcome};
+use super::history::{self, Facts, HistoryOutcome, Leader};
 use super::past::{Missed, Past};
 use crate::outlook::log::Log;
 use crate::outlook::plan::Reign;
@@ -18,12 +18,12 @@ use crate::outlook::plan::Reign;
 pub(super) const USUAL_SERVERS: usize = 5;
 
 pub(super) struct Origin {
-    pub(super) verdict: Verdict,
+    pub(super) verdict: OriginVerdict,
     pub(super) leaders: Vec<Leader>,
     pub(super) past: Past,
 }
 
-pub(crate) enum Verdict {
+pub(crate) enum OriginVerdict {
     Possible(Vec<Reign>),
     /// Nobody can have won some election, or committed some entry. Servers can still start with these logs.
     Impossible(Flaw),
@@ -35,7 +35,7 @@ pub(crate) enum Verdict {
 impl Origin {
     pub(super) fn of(board: &Board) -> Self {
         if let Some(flaw) = flaws::in_logs(board) {
-            return Self { verdict: Verdict::Contradictory(flaw), leaders: Vec::new(), past: Past::default() };
+            return Self { verdict: OriginVerdict::Contradictory(flaw), leaders: Vec::new(), past: Past::default() };
         }
 
         // The earliest term in which the leader is the last one is best. An earlier term makes it a deposed leader.
@@ -50,9 +50,9 @@ impl Origin {
         }
 
         let rank = |origin: &Self| match origin.verdict {
-            Verdict::Possible(_) => 0,
-            Verdict::Unknown(_) => 1,
-            Verdict::Impossible(_) | Verdict::Contradictory(_) => 2,
+            OriginVerdict::Possible(_) => 0,
+            OriginVerdict::Unknown(_) => 1,
+            OriginVerdict::Impossible(_) | OriginVerdict::Contradictory(_) => 2,
         };
         origins.into_iter().min_by_key(rank).expect("there is always one choice")
     }
@@ -68,11 +68,11 @@ impl Origin {
 
         let mut past = Past::new(board, &leaders, Some(reigns));
         let verdict = match past.complete(board, &leaders) {
-            None => Verdict::Possible(past.reigns.clone().unwrap_or_default()),
-            Some(Missed::Vote) => {
-                Verdict::Unknown("The logs alone can arise, but the search has found no history with these votes.")
-            }
-            Some(Missed::Commit) => Verdict::Unknown(
+            None => OriginVerdict::Possible(past.reigns.clone().unwrap_or_default()),
+            Some(Missed::Vote) => OriginVerdict::Unknown(
+                "The logs alone can arise, but the search has found no history with these votes.",
+            ),
+            Some(Missed::Commit) => OriginVerdict::Unknown(
                 "The logs alone can arise, but the search has found no history with these commit indexes.",
             ),
         };
@@ -86,8 +86,8 @@ impl Origin {
         while let Some(row) = flaws.last().unwrap_or(first).row(&rest) {
             rest.servers[row] = Server { is_unknown: true, ..Server::default() };
             match Self::of(&rest).verdict {
-                Verdict::Impossible(flaw) | Verdict::Contradictory(flaw) => flaws.push(flaw),
-                Verdict::Possible(_) | Verdict::Unknown(_) => break,
+                OriginVerdict::Impossible(flaw) | OriginVerdict::Contradictory(flaw) => flaws.push(flaw),
+                OriginVerdict::Possible(_) | OriginVerdict::Unknown(_) => break,
             }
         }
         flaws
@@ -101,11 +101,11 @@ impl Origin {
 
         let mut larger = board.clone();
         larger.servers.resize(USUAL_SERVERS, Server { is_unknown: true, ..Server::default() });
-        matches!(Self::of(&larger).verdict, Verdict::Possible(_) | Verdict::Unknown(_))
+        matches!(Self::of(&larger).verdict, OriginVerdict::Possible(_) | OriginVerdict::Unknown(_))
     }
 
     pub(super) fn history(&self) -> Option<&[Reign]> {
-        if let Verdict::Possible(reigns) = &self.verdict { Some(reigns) } else { None }
+        if let OriginVerdict::Possible(reigns) = &self.verdict { Some(reigns) } else { None }
     }
 
     /// Returns the last term that has a leader, now or in the history.
@@ -115,7 +115,7 @@ impl Origin {
     }
 }
 
-impl Verdict {
+impl OriginVerdict {
     /// Withdraws a verdict that counts servers, if the board doesn't show all logs or changes the rules.
     fn unless_in_doubt(self, board: &Board) -> Self {
         let (Self::Impossible(flaw) | Self::Contradictory(flaw)) = &self else { return self };
@@ -132,26 +132,28 @@ impl Verdict {
 }
 
 /// Returns terms that lead to the logs and the leaders, or else the verdict.
-fn history_of_logs(board: &Board, logs: &[Log], leaders: &[Leader]) -> Result<Vec<Reign>, Verdict> {
+fn history_of_logs(board: &Board, logs: &[Log], leaders: &[Leader]) -> Result<Vec<Reign>, OriginVerdict> {
     if let Some(flaw) = flaws::in_leaders(logs, leaders) {
-        return Err(Verdict::Contradictory(flaw));
+        return Err(OriginVerdict::Contradictory(flaw));
     }
     if let Some(flaw) = flaws::in_commits(board, logs).filter(|_| board.members != Members::Changing) {
-        return Err(Verdict::Contradictory(flaw));
+        return Err(OriginVerdict::Contradictory(flaw));
     }
     if board.members != Members::Fixed {
-        return Err(Verdict::Unknown("Earlier elections had other members, and so other majorities."));
+        return Err(OriginVerdict::Unknown("Earlier elections had other members, and so other majorities."));
     }
 
     let mut last_terms = Vec::from_iter(board.servers.iter().map(|server| server.term.unwrap_or(Term::MAX)));
     leaders.iter().for_each(|leader| last_terms[leader.server] = leader.term);
     match history::search(logs, &Facts { last_terms, leaders: leaders.into(), ballots: Vec::new() }) {
-        Outcome::Found(reigns) => match flaws::in_copies(board, logs).or_else(|| flaws::in_votes(board, logs)) {
-            Some(flaw) => Err(Verdict::Impossible(flaw)),
+        HistoryOutcome::Found(reigns) => match flaws::in_copies(board, logs).or_else(|| flaws::in_votes(board, logs)) {
+            Some(flaw) => Err(OriginVerdict::Impossible(flaw)),
             None => Ok(reigns),
         },
-        Outcome::Impossible(obstacle) => Err(Verdict::Impossible(Flaw::NoElection(obstacle))),
-        Outcome::Unknown => Err(Verdict::Unknown("The search has found no history, and no rule that forbids one.")),
+        HistoryOutcome::Impossible(obstacle) => Err(OriginVerdict::Impossible(Flaw::NoElection(obstacle))),
+        HistoryOutcome::Unknown => {
+            Err(OriginVerdict::Unknown("The search has found no history, and no rule that forbids one."))
+        }
     }
 }
 

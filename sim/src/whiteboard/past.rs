@@ -12,7 +12,7 @@ use raftarium_core::{EntryId, LogIndex, Term};
 
 use super::board::Board;
 use super::changes;
-use super::history::{self, Ballot, Facts, Leader, Outcome};
+use super::history::{self, Ballot, Facts, HistoryOutcome, Leader};
 use crate::model::address::position;
 use crate::model::order::Order;
 use crate::outlook::log::{Log, majority};
@@ -72,8 +72,8 @@ impl Past {
             let facts =
                 Facts { last_terms: self.terms.clone(), leaders: leaders.into(), ballots: self.ballots.clone() };
             match history::search(&logs, &facts) {
-                Outcome::Found(with_votes) => reigns = with_votes,
-                Outcome::Impossible(_) | Outcome::Unknown => missed = Some(Missed::Vote),
+                HistoryOutcome::Found(with_votes) => reigns = with_votes,
+                HistoryOutcome::Impossible(_) | HistoryOutcome::Unknown => missed = Some(Missed::Vote),
             }
         }
 

@@ -8,7 +8,7 @@ use raftarium_core::{EntryId, LogIndex, NodeId, Term};
 use super::board::{Board, LINES_MAX, id_of};
 use super::history::Ballot;
 use super::past::{elects, replay, term_of};
-use super::stage::Stage;
+use super::stage::ManualWorld;
 use super::step::{Deed, Handling, Messages, Resume, Step};
 use crate::model::address::position;
 use crate::model::order::Order;
@@ -30,7 +30,7 @@ pub(super) enum Goal {
 /// Steps without an election, and the stage after them.
 pub(super) struct Opening {
     pub(super) steps: Vec<Step>,
-    pub(super) stage: Stage,
+    pub(super) stage: ManualWorld,
 }
 
 /// Returns the steps from empty logs to the logs of a board, in which the `ballots` are cast.
@@ -131,7 +131,7 @@ impl Script {
 }
 
 /// Returns the steps of a plan. Plans assume that the network and the disks work, so the steps repair them first.
-pub(super) fn steps(stage: &Stage, way: &Way, goal: Goal) -> Vec<Step> {
+pub(super) fn steps(stage: &ManualWorld, way: &Way, goal: Goal) -> Vec<Step> {
     let planned = planned_steps(stage, way, goal);
     if planned.is_empty() {
         return planned;
@@ -143,7 +143,7 @@ pub(super) fn steps(stage: &Stage, way: &Way, goal: Goal) -> Vec<Step> {
 }
 
 /// Returns the elections and replications of a plan. A running leader needs no election.
-fn planned_steps(stage: &Stage, way: &Way, goal: Goal) -> Vec<Step> {
+fn planned_steps(stage: &ManualWorld, way: &Way, goal: Goal) -> Vec<Step> {
     let mut script = Script { steps: Vec::new(), down: stage.ids().filter(|server| !stage.is_up(*server)).collect() };
     let logs = &way.plan.logs;
     let still_leads =
@@ -187,7 +187,7 @@ fn planned_steps(stage: &Stage, way: &Way, goal: Goal) -> Vec<Step> {
 }
 
 /// Returns some ways in which waiting messages and deposed leaders can change the logs.
-pub(super) fn openings(stage: &Stage) -> Vec<Opening> {
+pub(super) fn openings(stage: &ManualWorld) -> Vec<Opening> {
     let deliver = |messages| Step::Handles { how: Handling::Deliver, messages };
     let all = || deliver(Messages::All { from: None, to: None });
     let alone = waiting_places(stage).into_iter().take(SINGLE_MESSAGES_MAX).map(|one| Vec::from([deliver(one)]));
@@ -211,7 +211,7 @@ pub(super) fn openings(stage: &Stage) -> Vec<Opening> {
 }
 
 /// Returns the words that choose each waiting message.
-pub(super) fn waiting_places(stage: &Stage) -> Vec<Messages> {
+pub(super) fn waiting_places(stage: &ManualWorld) -> Vec<Messages> {
     let links = Vec::from_iter(stage.waiting().iter().map(|waiting| (waiting.message.from, waiting.message.to)));
     let one = |(at, &(from, to))| Messages::One {
         from,

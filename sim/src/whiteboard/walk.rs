@@ -9,9 +9,9 @@ use super::answer::State;
 use super::board::{Board, Members};
 use super::futures::Futures;
 use super::names::Names;
-use super::origin::{Origin, Verdict};
+use super::origin::{Origin, OriginVerdict};
 use super::proof::{self, Goal};
-use super::stage::Stage;
+use super::stage::ManualWorld;
 pub(crate) use super::stage::effects::{Change, Effect};
 pub(crate) use super::step::{Deed, Handling, Messages, Resume, Step};
 use crate::world::view::View;
@@ -19,12 +19,12 @@ use crate::world::view::View;
 /// The real core, at some step after the logs of a board.
 pub(crate) struct Walk {
     names: Names,
-    stage: Stage,
+    stage: ManualWorld,
 }
 
 impl Board {
     /// Tells whether the logs can arise, without playing their history.
-    pub(crate) fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> OriginVerdict {
         Origin::of(self).verdict
     }
 
@@ -33,8 +33,8 @@ impl Board {
     #[must_use]
     pub fn flaw(&self) -> Option<String> {
         match self.verdict() {
-            Verdict::Impossible(flaw) | Verdict::Contradictory(flaw) => Some(flaw.text(self)),
-            Verdict::Possible(_) | Verdict::Unknown(_) => None,
+            OriginVerdict::Impossible(flaw) | OriginVerdict::Contradictory(flaw) => Some(flaw.text(self)),
+            OriginVerdict::Possible(_) | OriginVerdict::Unknown(_) => None,
         }
     }
 
@@ -53,7 +53,7 @@ impl Board {
 impl Walk {
     /// Starts before the first line of a board whose logs don't contradict each other. `None` if no run can begin.
     pub(crate) fn start(board: &Board) -> Option<Self> {
-        Some(Self { names: board.names(), stage: Stage::start(board, &Origin::of(board)).ok()? })
+        Some(Self { names: board.names(), stage: ManualWorld::start(board, &Origin::of(board)).ok()? })
     }
 
     /// Plays steps, and returns their effects. `None` if a step is impossible.

@@ -22,7 +22,7 @@ use crate::model::setup::Setup;
 use crate::model::trace::{RecordId, TraceEvent};
 use crate::world::backlog::{Backlog, QueueStatus, QueuedRequest};
 use crate::world::environment::Environment;
-use crate::world::packet::{Ask, Content};
+use crate::world::packet::{Ask, PacketContent};
 use crate::world::queue::Due;
 
 /// The maximum number of times that a client doubles its timeout. Each retry adds a log entry. If clients retried
@@ -497,7 +497,7 @@ impl Clients {
                 )
             }
         };
-        let content = Content::Request { request: id, attempt: request.tries, ask };
+        let content = PacketContent::Request { request: id, attempt: request.tries, ask };
         environment.send(Address::Client(client), Address::Server(request.server), content, cause);
     }
 

@@ -13,7 +13,7 @@ use crate::model::crdt::{Local, LocalChange, MergeBytes, TICKETS, Tickets};
 use crate::model::encode;
 use crate::model::trace::RecordId;
 use crate::world::World;
-use crate::world::packet::Content;
+use crate::world::packet::PacketContent;
 use crate::world::queue::{Due, Key};
 
 /// The interval between a server's messages while another server lacks changes.
@@ -212,7 +212,7 @@ impl World {
         copies.bytes.everything += everything;
         copies.bytes.hashes += hash + if xxh3_64(&ours) == xxh3_64(&theirs) { 0 } else { everything };
         let to = Address::Server(NodeId(to as u64 + 1));
-        self.environment.send(server.into(), to, Content::Changes(message.into()), cause);
+        self.environment.send(server.into(), to, PacketContent::Changes(message.into()), cause);
         self.has_news(server, cause);
     }
 
@@ -220,7 +220,7 @@ impl World {
     pub(super) fn merge(&mut self, from: Address, to: NodeId, message: &Message<Local>, record: RecordId) {
         let Some(copies) = &mut self.copies else { return };
         let answer = copies.copies[position(to)].replica.receive(message);
-        self.environment.send(to.into(), from, Content::Merged(answer), record);
+        self.environment.send(to.into(), from, PacketContent::Merged(answer), record);
         self.has_news(to, record);
     }
 

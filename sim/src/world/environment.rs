@@ -12,7 +12,7 @@ use crate::model::request::Answer;
 use crate::model::run_check::Tally;
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent, TraceHash};
 use crate::world::network::Network;
-use crate::world::packet::{Content, Packet};
+use crate::world::packet::{Packet, PacketContent};
 use crate::world::queue::Queue;
 use crate::world::skip::{Skip, SkippedBy};
 
@@ -87,7 +87,7 @@ impl Environment {
         let lost = TraceEvent::Lost { packet: id, reason: LossReason::ReceiverDown };
         let record = self.record(Some(cause), lost);
         // A host refuses connections if no process is listening.
-        if let (Address::Client(_), Address::Server(server), Content::Request { request, attempt, .. }) =
+        if let (Address::Client(_), Address::Server(server), PacketContent::Request { request, attempt, .. }) =
             (from, to, content)
         {
             let answer = Content::Answer { request, attempt, answer: Answer::Down { server } };
@@ -97,13 +97,13 @@ impl Environment {
 
     pub(crate) fn send_message(&mut self, message: Message, cause: RecordId) {
         let (from, to) = (Address::Server(message.from), Address::Server(message.to));
-        self.send(from, to, Content::Raft(message), cause);
+        self.send(from, to, PacketContent::Raft(message), cause);
     }
 
     /// Puts an attacker's message on its link. It can take the place of a packet.
     pub(crate) fn inject(&mut self, message: Message, attack: Attack, replaced: Option<PacketId>, cause: RecordId) {
         let (from, to) = (Address::Server(message.from), Address::Server(message.to));
-        let content = Content::Raft(message);
+        let content = PacketContent::Raft(message);
         let (packet, what) = (self.network.next_id(), content.glimpse());
         if let Some(replaced) = replaced {
             self.network.lose(&mut self.queue, self.now, replaced);
@@ -113,7 +113,7 @@ impl Environment {
         self.network.inject(&mut self.queue, self.now, (from, to), content, attack, record);
     }
 
-    pub(crate) fn send(&mut self, from: Address, to: Address, content: Content, cause: RecordId) {
+    pub(crate) fn send(&mut self, from: Address, to: Address, content: PacketContent, cause: RecordId) {
         let what = content.glimpse();
         let now = self.now;
         let packet = self.network.next_id();

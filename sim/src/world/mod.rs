@@ -51,7 +51,7 @@ use crate::world::crdt::Copies;
 use crate::world::disk::Disk;
 use crate::world::environment::{Environment, Recorder};
 use crate::world::network::Network;
-use crate::world::packet::{Content, Packet};
+use crate::world::packet::{Packet, PacketContent};
 use crate::world::playback::Playback;
 use crate::world::queue::{Due, Queue};
 use crate::world::server::Server;
@@ -258,7 +258,7 @@ impl World {
     #[must_use]
     pub fn message(&self, packet: PacketId) -> Option<&Message> {
         match self.environment.network.content(packet)? {
-            Content::Raft(message) => Some(message),
+            PacketContent::Raft(message) => Some(message),
             _ => None,
         }
     }
@@ -491,8 +491,8 @@ impl World {
         }
         let record = self.environment.record(Some(cause), TraceEvent::Delivered { packet: id, to });
         match (to, content) {
-            (Address::Server(server), Content::Changes(changes)) => self.merge(from, server, &changes, record),
-            (Address::Server(server), Content::Merged(answer)) => self.was_merged(server, answer),
+            (Address::Server(server), PacketContent::Changes(changes)) => self.merge(from, server, &changes, record),
+            (Address::Server(server), PacketContent::Merged(answer)) => self.was_merged(server, answer),
             (Address::Server(server), content) => self.with_server(server, |server, environment, checks| {
                 deliver(server, environment, checks, from, content, record);
                 server.work(environment);
@@ -541,24 +541,24 @@ fn deliver(
     environment: &mut Environment,
     checks: &mut Checks,
     from: Address,
-    content: Content,
+    content: PacketContent,
     record: RecordId,
 ) {
     let (id, now) = (server.id, server.time(environment.now));
     match content {
-        Content::Raft(message) => {
+        PacketContent::Raft(message) => {
             checks.arrived(&message);
             let Some(running) = server.running() else { return };
             if let Err(reason) = running.node.receive(now, message) {
                 environment.record(Some(record), TraceEvent::Rejected { server: id, reason });
             }
         }
-        Content::Request { request, attempt, ask } => {
+        PacketContent::Request { request, attempt, ask } => {
             if let Address::Client(client) = from {
                 server.request(environment, (client, request, attempt), ask, record);
             }
         }
-        Content::Answer { .. } | Content::Changes(_) | Content::Merged(_) => {}
+        Content::Answer { .. } | PacketContent::Changes(_) | PacketContent::Merged(_) => {}
     }
     server.settle(environment, checks, record);
 }

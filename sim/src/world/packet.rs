@@ -37,11 +37,11 @@ pub(crate) struct Packet {
     pub(crate) late: bool,
     /// The attack that created or changed this packet.
     pub(crate) attack: Option<Attack>,
-    pub(crate) content: Content,
+    pub(crate) content: PacketContent,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Content {
+pub(crate) enum PacketContent {
     Raft(Message),
     /// `attempt` counts how often the client has sent the request. The answer repeats the number.
     Request {
@@ -77,7 +77,7 @@ impl Packet {
         arrives: Instant,
         lost: Option<Instant>,
         cause: RecordId,
-        content: Content,
+        content: PacketContent,
     ) -> Self {
         Self {
             id: PacketId(0),
@@ -99,7 +99,7 @@ impl Packet {
 /// The size of a packet's headers in bytes: the frame, the addresses and the [`Header`](raftarium_core::Header).
 const HEADER_BYTES: u64 = 40;
 
-impl Content {
+impl PacketContent {
     /// Returns the size of the packet on the wire, in bytes.
     pub(crate) fn bytes(&self) -> u64 {
         let size = match self {

@@ -16,7 +16,7 @@ use crate::progress::number_of;
 use crate::questions::Questions;
 use crate::widgets::glossary::Glossary;
 
-use crate::state::address::{self, Address, Asked};
+use crate::state::address::{self, Address, AddressContent};
 use crate::state::learn::attack::OpenedLevel;
 use crate::state::learn::tour::{self, LESSON, PLAN};
 use crate::state::{Action, Dispatch, OpenAction, Opened, PlaybackAction, RunAction, Shelf, State, Wanted, set_latest};
@@ -159,7 +159,7 @@ pub(crate) fn fetched(state: Rc<State>) -> Rc<State> {
 
 /// Returns the page at a link to the tour.
 pub(crate) fn tour(link: &str) -> Rc<State> {
-    let Ok(Asked::Lesson(wanted)) = address::parse(link) else { panic!("{link} is no link to the tour") };
+    let Ok(AddressContent::Lesson(wanted)) = address::parse(link) else { panic!("{link} is no link to the tour") };
     after(start(), [open_tour(&wanted)])
 }
 

@@ -29,7 +29,7 @@ pub(super) struct Lapse {
 /// Plays up to and including `limit`, and returns the lapses in order.
 pub(super) fn lapses_until(driver: &mut Driver, limit: Instant) -> Vec<Lapse> {
     let mut lapses = Vec::new();
-    while let Some(moment) = Moment::play(driver, limit) {
+    while let Some(moment) = SimultaneousReports::play(driver, limit) {
         let at = driver.world().now();
         for server in driver.world().servers() {
             if let Some(compared) = moment.lapse_of(server.id) {
@@ -42,13 +42,13 @@ pub(super) fn lapses_until(driver: &mut Driver, limit: Instant) -> Vec<Lapse> {
 
 /// The reports of all servers in one microsecond.
 #[derive(Default)]
-struct Moment {
+struct SimultaneousReports {
     records: Vec<Record>,
     decisions: Vec<Decision>,
     skips: Vec<Skip>,
 }
 
-impl Moment {
+impl SimultaneousReports {
     /// Plays the next moment. `None` if nothing happens by `limit`.
     fn play(driver: &mut Driver, limit: Instant) -> Option<Self> {
         let mut moment = Self::default();

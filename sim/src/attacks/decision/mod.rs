@@ -85,7 +85,7 @@ impl Decision {
 
         let mut driver = Driver::new(run.clone()).ok()?;
         let lapses = lapses_until(&mut driver, broke);
-        let end = End::of(driver.world().view(), broke)?;
+        let end = DamagedRun::of(driver.world().view(), broke)?;
         drop_unasked(&mut run, &end.view);
 
         let concerning = lapses.iter().position(|lapse| lapse.at >= begins && end.follows_from(lapse));
@@ -113,7 +113,7 @@ impl Decision {
     }
 
     /// Switches the rule on at a lapse. Returns `None` if the server still acts in the same way, or the promise breaks.
-    fn prevent(lapse: &Lapse, run: &Run, end: &End) -> Option<Self> {
+    fn prevent(lapse: &Lapse, run: &Run, end: &DamagedRun) -> Option<Self> {
         let with_rule = switch_rule_on(run, lapse.at, &end.view);
         let mut driver = Driver::new(with_rule.clone()).ok()?;
         driver.run_until(Instant::from_micros(lapse.at.as_micros().saturating_sub(1)), |_| {});
@@ -138,7 +138,7 @@ impl Decision {
 }
 
 /// The attacked run at the moment of its damage.
-struct End {
+struct DamagedRun {
     at: Instant,
     view: View,
     damage: Torn,
@@ -146,7 +146,7 @@ struct End {
     lost: Vec<Receipt>,
 }
 
-impl End {
+impl DamagedRun {
     fn of(view: View, at: Instant) -> Option<Self> {
         let lost = receipts(&view).into_iter().filter(|receipt| receipt.is_lost).collect();
         Some(Self { at, damage: torn(&view)?, view, lost })

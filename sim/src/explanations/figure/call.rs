@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{Body, Event, Instant, Message, Node, Output, Rejection};
 
-use self::Verdict::{Ends, Passes};
+use self::RuleEffect::{Ends, Passes};
 use super::Ruling;
 use crate::model::naming::Naming;
 use crate::model::reason::{Reason, because_named, breaks_rule};
@@ -16,14 +16,14 @@ pub(super) const TERM: &str = "Is the term current?";
 
 /// The answer to a rule.
 pub(super) struct Finding {
-    verdict: Verdict,
+    verdict: RuleEffect,
     pub(super) text: String,
     reason: Option<Reason>,
     is_off: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum RuleEffect {
     /// The next rule follows.
     Passes,
     /// The rule decides, and the next one follows.
@@ -32,7 +32,7 @@ pub(super) enum Verdict {
     Ends,
 }
 
-impl Verdict {
+impl RuleEffect {
     pub(super) const fn saying(self, text: String) -> Finding {
         Finding { verdict: self, text, reason: None, is_off: false }
     }
@@ -131,7 +131,7 @@ impl<'a> Call<'a> {
     }
 
     /// Answers a rule with the last `wanted` decision of the receiver, and its consequence. `None` if there is none.
-    pub(super) fn decided(&self, wanted: fn(&Event) -> bool, verdict: Verdict, then: &str) -> Option<Finding> {
+    pub(super) fn decided(&self, wanted: fn(&Event) -> bool, verdict: RuleEffect, then: &str) -> Option<Finding> {
         let place = self.events.iter().rposition(wanted)?;
         let reason = self.reasons[place].clone()?;
         Some(if breaks_rule(&self.events[place], &reason) {
@@ -142,13 +142,13 @@ impl<'a> Call<'a> {
     }
 
     /// Answers a rule with its compared values, and their consequence.
-    pub(super) fn compared(&self, reason: Reason, verdict: Verdict, then: &str) -> Finding {
+    pub(super) fn compared(&self, reason: Reason, verdict: RuleEffect, then: &str) -> Finding {
         let text = format!("{}: {then}.", because_named(self.message.to, &reason, self.names));
         Finding { verdict, text, reason: Some(reason), is_off: false }
     }
 
     /// Answers a rule that the receiver breaks on purpose.
-    pub(super) fn disregarded(&self, reason: Reason, verdict: Verdict, then: &str) -> Finding {
+    pub(super) fn disregarded(&self, reason: Reason, verdict: RuleEffect, then: &str) -> Finding {
         let text = format!("{}. But this rule is off: {then}.", because_named(self.message.to, &reason, self.names));
         Finding { verdict, text, reason: Some(reason), is_off: true }
     }

@@ -5,7 +5,7 @@ use alloc::{format, vec};
 
 use raftarium_core::{AppendReply, Event, LogIndex, Progress, ProgressState, Role, SnapshotReply, VoteReply};
 
-use super::call::Verdict::{Accepts, Ends, Passes};
+use super::call::RuleEffect::{Accepts, Ends, Passes};
 use super::call::{Call, Finding, Findings, TERM, find};
 
 const ACCEPTED: &str = "Has the follower accepted?";

@@ -5,7 +5,7 @@ use alloc::{format, vec};
 
 use raftarium_core::{AppendRequest, Ballot, Body, EntryId, Event, LogIndex, SnapshotChunk, VoteRefusal, VoteRequest};
 
-use super::call::Verdict::{Accepts, Ends, Passes};
+use super::call::RuleEffect::{Accepts, Ends, Passes};
 use super::call::{Call, Finding, Findings, TERM, find};
 use crate::model::reason::Reason;
 use crate::model::text::entries;

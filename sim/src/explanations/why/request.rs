@@ -17,8 +17,8 @@ use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
 use crate::story::seconds;
 use crate::world::World;
-use crate::world::packet::Content;
-use crate::world::server::Stage;
+use crate::world::packet::PacketBody;
+use crate::world::server::RequestPhase;
 use crate::world::view::EntryView;
 
 pub(super) fn unanswered(look: &Look<'_>, request: &Request) -> Result<Vec<Cause>, NotSo> {
@@ -62,8 +62,8 @@ pub(crate) fn has_other_copies(world: &World, id: RequestId) -> bool {
     request.is_some_and(|request| request.in_doubt) || world.environment.network.was_doubled(id)
 }
 
-fn carries(content: &Content, id: RequestId) -> bool {
-    matches!(content, Content::Request { request, .. } | Content::Answer { request, .. } if *request == id)
+fn carries(content: &PacketBody, id: RequestId) -> bool {
+    matches!(content, PacketBody::Request { request, .. } | Content::Answer { request, .. } if *request == id)
 }
 
 /// Explains where a request or its answer is.
@@ -96,14 +96,14 @@ fn whereabouts(look: &Look<'_>, request: &Request) -> Vec<Cause> {
     };
     let paused = look.find(asked).and_then(|server| server::paused(look, server));
     match stage {
-        Some(Stage::Appended(entry)) => causes.extend(of_entry(look, asked, entry)),
-        Some(Stage::Forwarded) => {
+        Some(RequestPhase::Appended(entry)) => causes.extend(of_entry(look, asked, entry)),
+        Some(RequestPhase::Forwarded) => {
             let passed = look.last_event(asked, &|event| matches!(event, Event::ProposalForwarded { .. }));
             let words = format!("{asked} is not the leader. It has forwarded the request, and waits for the reply.");
             causes.push(Cause::new(words, Thing::Server(asked)).when(passed.as_ref()));
             causes.extend(paused);
         }
-        Some(Stage::Reading) => {
+        Some(RequestPhase::Reading) => {
             let words = format!(
                 "This read uses no entry. {asked} answers it when it knows that its data is current, for which a majority \
                  must have confirmed the leader (§6.4 of the dissertation)."

@@ -66,7 +66,7 @@ pub(super) fn missing(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
     voters.sort_unstable();
     voters.dedup();
     for voter in voters.into_iter().filter(|voter| *voter != id && vote(*voter) != Some(true)) {
-        let asked = Asked::of(look, &stood, term, id, voter);
+        let asked = VoteExchange::of(look, &stood, term, id, voter);
         if let Some(refused) = &asked.refused {
             causes.push(look.told(refused));
             continue;
@@ -108,7 +108,9 @@ pub(super) fn missing(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
 /// Returns the first refusal in the round that began in `stood`.
 pub(super) fn first_refusal(look: &Look<'_>, server: &ServerView, stood: &Record, term: Term) -> Option<Record> {
     let voters = server.membership.all().into_iter();
-    voters.filter_map(|voter| Asked::of(look, stood, term, server.id, voter).refused).min_by_key(|record| record.id)
+    voters
+        .filter_map(|voter| VoteExchange::of(look, stood, term, server.id, voter).refused)
+        .min_by_key(|record| record.id)
 }
 
 /// Counts the votes or pre-votes that a server has for `term`.
@@ -121,7 +123,7 @@ fn tally(server: &ServerView, term: Term, votes: Share) -> Cause {
 
 /// The way of a vote request and its reply in the current round.
 #[derive(Default)]
-struct Asked {
+struct VoteExchange {
     request: Option<(PacketId, RecordId)>,
     request_lost: Option<(Record, LossReason)>,
     arrived: Option<RecordId>,
@@ -131,7 +133,7 @@ struct Asked {
     replied: bool,
 }
 
-impl Asked {
+impl VoteExchange {
     /// Follows the request of the round that began in `stood`. A slow host may send requests of earlier terms later.
     fn of(look: &Look<'_>, stood: &Record, term: Term, id: NodeId, voter: NodeId) -> Self {
         let mut way = Self::default();

@@ -17,12 +17,12 @@ pub(crate) struct Found {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) hash: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub(crate) finding: Option<Moment>,
+    pub(crate) finding: Option<FindingTime>,
 }
 
 /// The time of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Moment {
+pub(crate) struct FindingTime {
     pub(crate) at: Instant,
 }
 

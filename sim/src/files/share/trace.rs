@@ -120,13 +120,13 @@ struct Top {
 struct Results<'a> {
     until: Instant,
     #[serde(borrow)]
-    records: Vec<Line<'a>>,
+    records: Vec<StoredRecord<'a>>,
     hash: String,
 }
 
 /// A record whose event may be unknown.
 #[derive(Deserialize)]
-struct Line<'a> {
+struct StoredRecord<'a> {
     id: RecordId,
     at: Instant,
     cause: Option<RecordId>,
@@ -142,7 +142,7 @@ pub(crate) fn is_trace(text: &str) -> bool {
 pub(crate) fn read_whole(text: &str) -> Result<(Shared, Saved), ShareError> {
     let shared = read(text)?;
     let Results { until, records, hash } = serde_json::from_str(text).map_err(invalid)?;
-    let record = |Line { id, at, cause, what }: Line<'_>| {
+    let record = |StoredRecord { id, at, cause, what }: StoredRecord<'_>| {
         let note = |_| TraceEvent::Noted { server: NodeId(0), what: format!("An unknown event: {what}") };
         Record { id, at, cause, what: serde_json::from_str(what.get()).unwrap_or_else(note) }
     };

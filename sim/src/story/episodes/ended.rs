@@ -27,13 +27,13 @@ struct Episode {
     began: RecordId,
     record: RecordId,
     at: Instant,
-    end: End,
+    end: EpisodeEnd,
     line: Option<Line>,
 }
 
 /// The end of an episode.
 #[derive(Clone, Debug)]
-pub(super) enum End {
+pub(super) enum EpisodeEnd {
     Won(Box<Victory>),
     NotWon(Failure),
     PreVote(Defeat),
@@ -50,12 +50,12 @@ pub(super) enum End {
 impl Ended {
     /// Adds an episode that ends in `record`. Returns the first record of its sentence, which is an earlier record if the last
     /// sentence tells this episode as well.
-    pub(super) fn push(&mut self, began: RecordId, record: &Record, end: End) -> RecordId {
+    pub(super) fn push(&mut self, began: RecordId, record: &Record, end: EpisodeEnd) -> RecordId {
         if let Some(last) = self.0.back_mut()
             && last.end.absorbs(&end)
         {
             // "Why?" must see the cluster after the whole action.
-            if matches!(end, End::Happened(_)) {
+            if matches!(end, EpisodeEnd::Happened(_)) {
                 (last.record, last.at) = (record.id, record.at);
             }
             last.line = None;
@@ -72,9 +72,10 @@ impl Ended {
 
     /// Adds a lost term to the sentence about an equal one, unless an action lies between them. Returns whether it did.
     pub(super) fn repeat(&mut self, failure: &Failure) -> bool {
-        let is_action = |episode: &Episode| matches!(&episode.end, End::Happened(happening) if happening.is_action());
+        let is_action =
+            |episode: &Episode| matches!(&episode.end, EpisodeEnd::Happened(happening) if happening.is_action());
         for episode in self.0.iter_mut().rev().take_while(|episode| !is_action(episode)) {
-            if let End::NotWon(earlier) = &mut episode.end
+            if let EpisodeEnd::NotWon(earlier) = &mut episode.end
                 && earlier.absorbs(failure)
             {
                 episode.line = None;
@@ -85,18 +86,18 @@ impl Ended {
     }
 
     /// Removes the latest episode that is `wanted`.
-    pub(super) fn take(&mut self, wanted: &dyn Fn(&End) -> bool) -> Option<End> {
+    pub(super) fn take(&mut self, wanted: &dyn Fn(&EpisodeEnd) -> bool) -> Option<EpisodeEnd> {
         let place = self.0.iter().rposition(|episode| wanted(&episode.end))?;
         self.0.remove(place).map(|episode| episode.end)
     }
 
     /// Removes the last episode, if it is `wanted`.
-    pub(super) fn take_last(&mut self, wanted: &dyn Fn(&End) -> bool) -> Option<End> {
+    pub(super) fn take_last(&mut self, wanted: &dyn Fn(&EpisodeEnd) -> bool) -> Option<EpisodeEnd> {
         if wanted(&self.0.back()?.end) { self.take(wanted) } else { None }
     }
 
     /// Offers each episode to `change`, which returns whether the episode needs new words.
-    pub(super) fn amend(&mut self, change: &mut dyn FnMut(&mut End) -> bool) {
+    pub(super) fn amend(&mut self, change: &mut dyn FnMut(&mut EpisodeEnd) -> bool) {
         for episode in &mut self.0 {
             if change(&mut episode.end) {
                 episode.line = None;
@@ -111,12 +112,12 @@ impl Ended {
         }
     }
 
-    pub(super) fn episodes(&self) -> impl DoubleEndedIterator<Item = (&End, &Line)> {
+    pub(super) fn episodes(&self) -> impl DoubleEndedIterator<Item = (&EpisodeEnd, &Line)> {
         self.0.iter().filter_map(|episode| Some((&episode.end, episode.line.as_ref()?)))
     }
 }
 
-impl End {
+impl EpisodeEnd {
     /// Returns the first record of a request.
     pub(super) fn began(&self) -> Option<RecordId> {
         if let Self::Answered { pending, .. } = self { Some(pending.began) } else { None }

@@ -17,13 +17,13 @@ use raftarium_core::{Instant, Role};
 
 use super::campaign::Campaign;
 use super::election::Victory;
-use super::ended::End;
+use super::ended::EpisodeEnd;
 use super::events::{Effect, Happening};
 use super::reach::Reach;
 use super::reader::Reader;
 use super::request::{Pending, is_read, no_copies};
 use super::running::{LOSSES_TOLD, Running, contenders, is_lost};
-use super::standing::{Standing, Verdict};
+use super::standing::{Standing, WriteProspect};
 use super::words::{Words, name};
 use super::{Line, Meter, Topic};
 use crate::explanations::why::{Asks, Thing};
@@ -33,7 +33,7 @@ use crate::model::trace::RecordId;
 #[derive(Clone, Copy)]
 enum Choice<'a> {
     Running(Running<'a>),
-    Ended(&'a End, &'a Line),
+    Ended(&'a EpisodeEnd, &'a Line),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,13 +42,13 @@ enum Rank {
     Result,
 }
 
-struct Stage<'a> {
+struct HeadlineWriter<'a> {
     reader: &'a Reader,
     reach: Reach<'a>,
 }
 
 pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
-    let stage = Stage { reader, reach };
+    let stage = HeadlineWriter { reader, reach };
     let line = if reader.requests.is_stream(reach) { stage.during_stream() } else { stage.after_action() };
     line.unwrap_or_else(|| stage.at_rest())
 }
@@ -63,7 +63,7 @@ pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Optio
     }
 
     // A fault or a step-down can take the sentence while a vote goes on.
-    let stage = Stage { reader, reach };
+    let stage = HeadlineWriter { reader, reach };
     let is_open = |choice: Choice<'_>| stage.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
     if let Some(Choice::Running(election)) = stage.best(RecordId(0), &is_open)
         && let Some(meter) = election.line(&reader.terms, reach).and_then(|line| line.meter)
@@ -79,7 +79,7 @@ pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Optio
     }
 }
 
-impl<'a> Stage<'a> {
+impl<'a> HeadlineWriter<'a> {
     fn after_action(&self) -> Option<Line> {
         let Reader { requests, last_fault, .. } = self.reader;
         let action = requests.last_began.max(*last_fault);
@@ -110,7 +110,7 @@ impl<'a> Stage<'a> {
         let line = self.line(Choice::Running(Running::Request(pending)))?;
         let server = self.reach.server(pending.request.server)?;
         let is_won_or_open = |choice: Choice<'_>| match choice {
-            Choice::Ended(End::Won(victory), _) => victory.campaign.term > server.term,
+            Choice::Ended(EpisodeEnd::Won(victory), _) => victory.campaign.term > server.term,
             Choice::Running(Running::Election(it)) => {
                 it.term > server.term && !contenders(it, &self.reader.terms, self.reach).is_empty()
             }
@@ -138,7 +138,7 @@ impl<'a> Stage<'a> {
             {
                 Some(format!("{name} waits for a leader."))
             }
-            Choice::Ended(End::Happened(happening), _)
+            Choice::Ended(EpisodeEnd::Happened(happening), _)
                 if pending.is_forgotten && happening.crashes(pending.request.server) =>
             {
                 Some(if is_read(&pending.request.op) {
@@ -155,7 +155,8 @@ impl<'a> Stage<'a> {
     fn during_stream(&self) -> Option<Line> {
         let election = self.election_since(self.reader.last_fault);
         let latest = self.reader.requests.last_began.max(self.reader.last_fault);
-        let news = self.best(latest, &|choice| matches!(choice, Choice::Ended(End::Happened(_) | End::Won(_), _)));
+        let news = self
+            .best(latest, &|choice| matches!(choice, Choice::Ended(EpisodeEnd::Happened(_) | EpisodeEnd::Won(_), _)));
         if let Some(choice) = election.or(news) {
             return self.line(choice);
         }
@@ -229,29 +230,33 @@ impl<'a> Stage<'a> {
                     || !contenders(campaign, &reader.terms, reach).is_empty() && reader.terms.losses == 0
             }
             Choice::Running(Running::Request(_) | Running::Change(_)) => true,
-            Choice::Ended(End::Won(victory), _) => {
+            Choice::Ended(EpisodeEnd::Won(victory), _) => {
                 reach.leader(victory.campaign.candidate).filter(|leader| leader.term == victory.campaign.term)?;
                 true
             }
-            Choice::Ended(End::NotWon(_) | End::PreVote(_), _) if !reader.terms.campaigns.is_empty() => return None,
-            // The candidate has counted its votes by an outdated list of members.
-            Choice::Ended(End::NotWon(_), line) if line.meter.as_ref().is_some_and(|it| reach.is_outdated(it.by)) => {
+            Choice::Ended(EpisodeEnd::NotWon(_) | EpisodeEnd::PreVote(_), _) if !reader.terms.campaigns.is_empty() => {
                 return None;
             }
-            Choice::Ended(End::NotWon(_) | End::PreVote(_) | End::CaughtUp(_), _) => false,
-            Choice::Ended(End::Happened(_), line) if line.topic == Topic::Broken => return None,
+            // The candidate has counted its votes by an outdated list of members.
+            Choice::Ended(EpisodeEnd::NotWon(_), line)
+                if line.meter.as_ref().is_some_and(|it| reach.is_outdated(it.by)) =>
+            {
+                return None;
+            }
+            Choice::Ended(EpisodeEnd::NotWon(_) | EpisodeEnd::PreVote(_) | EpisodeEnd::CaughtUp(_), _) => false,
+            Choice::Ended(EpisodeEnd::Happened(_), line) if line.topic == Topic::Broken => return None,
             // A later election has ended, so a fault or a repair is old news even when that leader is gone again.
-            Choice::Ended(End::Happened(happening), line) if happening.is_action() => {
+            Choice::Ended(EpisodeEnd::Happened(happening), line) if happening.is_action() => {
                 let is_later_victory =
-                    |(end, won): (&End, &Line)| matches!(end, End::Won(_)) && won.record > line.record;
+                    |(end, won): (&EpisodeEnd, &Line)| matches!(end, EpisodeEnd::Won(_)) && won.record > line.record;
                 return (!reader.ended.episodes().any(is_later_victory)).then_some(Rank::SideEffect);
             }
             // The election that has deposed a leader began before the step-down, but its failure is the later news.
-            Choice::Ended(End::Happened(happening), _) if happening.effect() == Some(Effect::StepDown) => {
+            Choice::Ended(EpisodeEnd::Happened(happening), _) if happening.effect() == Some(Effect::StepDown) => {
                 has_working_leader || !self.has_lost_election()
             }
-            Choice::Ended(End::Happened(happening), _) => happening.is_result(),
-            Choice::Ended(End::Answered { .. } | End::Members(_), _) => true,
+            Choice::Ended(EpisodeEnd::Happened(happening), _) => happening.is_result(),
+            Choice::Ended(EpisodeEnd::Answered { .. } | EpisodeEnd::Members(_), _) => true,
         };
         Some(if is_result { Rank::Result } else { Rank::SideEffect })
     }
@@ -293,11 +298,11 @@ impl<'a> Stage<'a> {
 
         // The large sentence tells the two changes that matter most.
         let line = match (effect, verdict) {
-            (Effect::Uncounted, Verdict::Open) if standing.is_enough() => return line,
+            (Effect::Uncounted, WriteProspect::Open) if standing.is_enough() => return line,
             (Effect::Distrust, _) if standing.is_enough() => return line,
-            (Effect::Loss, Verdict::Nowhere) => line.with_clause(&format!("and no {goal} is left")),
-            (Effect::Return, Verdict::Nowhere) => line.with_clause(&format!("but there is still no {goal}")),
-            (Effect::Return, Verdict::Commits) if standing.depends_on(&happening.servers) => {
+            (Effect::Loss, WriteProspect::Nowhere) => line.with_clause(&format!("and no {goal} is left")),
+            (Effect::Return, WriteProspect::Nowhere) => line.with_clause(&format!("but there is still no {goal}")),
+            (Effect::Return, WriteProspect::Commits) if standing.depends_on(&happening.servers) => {
                 line.with_clause(&format!("so the {goal} is back"))
             }
             _ => line,
@@ -340,7 +345,7 @@ impl<'a> Stage<'a> {
             return line;
         }
 
-        let commits = Standing::of(self.reach).is_some_and(|standing| standing.verdict() == Verdict::Commits);
+        let commits = Standing::of(self.reach).is_some_and(|standing| standing.verdict() == WriteProspect::Commits);
         line.with_detail(commits.then(|| "Writes can commit again.".into()))
     }
 
@@ -349,12 +354,16 @@ impl<'a> Stage<'a> {
             Choice::Running(running) => {
                 Some(self.with_standing(running.line(&self.reader.terms, self.reach)?, running))
             }
-            Choice::Ended(End::Happened(happening), line) => Some(self.with_consequence(line.clone(), happening)),
-            Choice::Ended(End::Won(victory), line) => {
+            Choice::Ended(EpisodeEnd::Happened(happening), line) => {
+                Some(self.with_consequence(line.clone(), happening))
+            }
+            Choice::Ended(EpisodeEnd::Won(victory), line) => {
                 Some(self.with_warning(self.after_victory(line.clone(), victory)))
             }
             // The crash of a candidate ends its election, and may be the fault that stops writes.
-            Choice::Ended(End::NotWon(_) | End::PreVote(_), line) => Some(self.with_warning(line.clone())),
+            Choice::Ended(EpisodeEnd::NotWon(_) | EpisodeEnd::PreVote(_), line) => {
+                Some(self.with_warning(line.clone()))
+            }
             Choice::Ended(_, line) => Some(line.clone()),
         }
     }

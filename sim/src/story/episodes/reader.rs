@@ -5,7 +5,7 @@ use alloc::boxed::Box;
 use raftarium_core::{EntryId, Event, Membership, NodeId};
 
 use super::catch_up::Absentees;
-use super::ended::{End, Ended};
+use super::ended::{Ended, EpisodeEnd};
 use super::events::Happening;
 use super::members::MemberChange;
 use super::proposal::Proposal;
@@ -67,7 +67,7 @@ impl Reader {
                 self.terms.crash = Some(LeaderCrash { leader, at: record.at, restart: None });
             }
             let is_action = happening.is_action();
-            let first = self.ended.push(record.id, record, End::Happened(happening));
+            let first = self.ended.push(record.id, record, EpisodeEnd::Happened(happening));
             if is_action {
                 self.last_fault = first;
                 self.terms.losses = 0;
@@ -91,7 +91,7 @@ impl Reader {
             self.absentees.forget(server);
         }
         if let Some(catch_up) = self.absentees.read(record, &self.servers, timeline) {
-            self.ended.push(record.id, record, End::CaughtUp(catch_up));
+            self.ended.push(record.id, record, EpisodeEnd::CaughtUp(catch_up));
         }
     }
 
@@ -100,7 +100,7 @@ impl Reader {
 
         // The start of a new server is part of the change that follows it.
         self.ended.take_last(
-            &|end| matches!(end, End::Happened(start) if start.new_server(timeline).is_some_and(|new| after.has(new))),
+            &|end| matches!(end, EpisodeEnd::Happened(start) if start.new_server(timeline).is_some_and(|new| after.has(new))),
         );
 
         self.last_fault = record.id;
@@ -125,7 +125,7 @@ impl Reader {
         let TraceEvent::Node { event: Event::Committed { through }, .. } = record.what else { return };
         if let Some(mut change) = self.change.take_if(|change| through.index >= change.proposal.entry.index) {
             change.proposal.finish();
-            self.ended.push(change.began, record, End::Members(change));
+            self.ended.push(change.began, record, EpisodeEnd::Members(change));
         }
     }
 }

@@ -11,7 +11,7 @@ use raftarium_core::sorted::Sorted;
 use raftarium_core::{Event, Instant, LogIndex, NodeId};
 
 use super::LINES_KEPT;
-use super::ended::End;
+use super::ended::EpisodeEnd;
 use super::proposal::Proposal;
 use super::reach::Reach;
 use super::request::Pending;
@@ -90,7 +90,7 @@ impl Requests {
     }
 
     /// Reads a record. Returns the episode that it ends.
-    pub(super) fn read(&mut self, record: &Record, servers: &mut Servers, timeline: &Timeline) -> Option<End> {
+    pub(super) fn read(&mut self, record: &Record, servers: &mut Servers, timeline: &Timeline) -> Option<EpisodeEnd> {
         let world = timeline.world();
         let caused = self.follow_chain(record, world).and_then(|request| self.find_mut(request));
 
@@ -162,14 +162,20 @@ impl Requests {
         }
     }
 
-    fn end(&mut self, request: RequestId, answer: Option<&Answer>, record: &Record, world: &World) -> Option<End> {
+    fn end(
+        &mut self,
+        request: RequestId,
+        answer: Option<&Answer>,
+        record: &Record,
+        world: &World,
+    ) -> Option<EpisodeEnd> {
         let mut pending = match self.pending.binary_search_by_key(&request, |pending| pending.request.id) {
             Ok(place) => self.pending.remove(place),
             // An answer can still arrive after its client has given up.
             Err(_) => Pending::new(find(world, request)?, record.id, record.at),
         };
         pending.proposals.iter_mut().for_each(Proposal::finish);
-        Some(End::Answered { pending: Box::new(pending), answer: answer.cloned() })
+        Some(EpisodeEnd::Answered { pending: Box::new(pending), answer: answer.cloned() })
     }
 
     fn find_mut(&mut self, request: RequestId) -> Option<&mut Pending> {

@@ -18,7 +18,7 @@ const LOSS_PPM_MAX: u32 = 200_000;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Servers {
-    all: Vec<Server>,
+    all: Vec<TrackedServer>,
     /// The settings, the links and the disks of the setup.
     pub(super) usual: Settings,
     pub(super) usual_link: LinkSettings,
@@ -28,7 +28,7 @@ pub(super) struct Servers {
 }
 
 #[derive(Clone, Debug, Default)]
-struct Server {
+struct TrackedServer {
     /// The term in which the server leads.
     leads: Option<Term>,
     /// The known memberships, oldest first. A crash can take the last ones back.
@@ -75,7 +75,7 @@ impl Servers {
         servers
     }
 
-    fn with_first_members(timeline: &Timeline) -> Vec<Server> {
+    fn with_first_members(timeline: &Timeline) -> Vec<TrackedServer> {
         let (records, now) = (timeline.records(), timeline.world());
         let changes =
             |what: &TraceEvent| matches!(what, TraceEvent::Node { event: Event::MembershipChanged { .. }, .. });
@@ -91,7 +91,9 @@ impl Servers {
 
         let first = |membership| Vec::from([Members { since: LogIndex::ZERO, membership }]);
         let servers = view.servers.into_iter();
-        servers.map(|server| Server { memberships: first(server.membership), ..Server::default() }).collect()
+        servers
+            .map(|server| TrackedServer { memberships: first(server.membership), ..TrackedServer::default() })
+            .collect()
     }
 
     pub(super) fn read(&mut self, what: &TraceEvent) {
@@ -216,20 +218,20 @@ impl Servers {
         self.get(leader).filter(|server| server.leads.is_some())?.successor
     }
 
-    fn get(&self, server: NodeId) -> Option<&Server> {
+    fn get(&self, server: NodeId) -> Option<&TrackedServer> {
         self.all.get(position(server))
     }
 
-    fn get_mut(&mut self, server: NodeId) -> &mut Server {
+    fn get_mut(&mut self, server: NodeId) -> &mut TrackedServer {
         let position = position(server);
         if self.all.len() <= position {
-            self.all.resize_with(position + 1, Server::default);
+            self.all.resize_with(position + 1, TrackedServer::default);
         }
         &mut self.all[position]
     }
 }
 
-impl Server {
+impl TrackedServer {
     fn read(&mut self, event: &Event) {
         match event {
             Event::BecameLeader { term } => {

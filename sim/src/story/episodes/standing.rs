@@ -29,7 +29,7 @@ pub(super) struct Standing<'a> {
 
 /// What the count proves about a new write.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum WriteProspect {
     /// It commits, although it may have to wait for an election.
     Commits,
     /// This leader can't commit it, but other servers may.
@@ -123,24 +123,26 @@ impl<'a> Standing<'a> {
     }
 
     /// The run waits for the reader, so the sentences that an election follows are short, and leave the count to the meter.
-    pub(super) fn sentence(&self, verdict: Verdict) -> String {
+    pub(super) fn sentence(&self, verdict: WriteProspect) -> String {
         let (id, count, goal) = (self.counter.id, &self.reached, self.goal());
         let subject = if self.leads { format!("{id} reaches") } else { "The largest group has".into() };
         let restriction = self.reach.restriction(self.counter);
 
         match verdict {
-            Verdict::Commits if self.has_lasting_leader() => format!("{subject} a {goal}, so writes can commit."),
-            Verdict::Commits if self.leads => "A higher term forces an election. Then writes can commit.".into(),
-            Verdict::Commits => format!("Writes stop until the {goal}’s next election."),
-            Verdict::NotHere => format!("{subject} no {goal}{restriction}, and can’t commit."),
-            Verdict::Nowhere if !self.reach.view.servers.iter().any(works) => {
+            WriteProspect::Commits if self.has_lasting_leader() => format!("{subject} a {goal}, so writes can commit."),
+            WriteProspect::Commits if self.leads => "A higher term forces an election. Then writes can commit.".into(),
+            WriteProspect::Commits => format!("Writes stop until the {goal}’s next election."),
+            WriteProspect::NotHere => format!("{subject} no {goal}{restriction}, and can’t commit."),
+            WriteProspect::Nowhere if !self.reach.view.servers.iter().any(works) => {
                 "All servers are down, so no write can commit.".into()
             }
-            Verdict::Nowhere => format!("{subject} only {count} voters{restriction}, so no write can commit."),
-            Verdict::Unanswered => format!("{id} can’t write to its disk, so it answers no write."),
-            Verdict::Doubtful(doubt) => format!("{subject} {count} voters, but {} may stop writes.", doubt.subject()),
-            Verdict::Open if count.is_enough() => format!("{subject} {count} voters, which is a {goal}."),
-            Verdict::Open => format!("{subject} only {count} voters{restriction}, which is no {goal}."),
+            WriteProspect::Nowhere => format!("{subject} only {count} voters{restriction}, so no write can commit."),
+            WriteProspect::Unanswered => format!("{id} can’t write to its disk, so it answers no write."),
+            WriteProspect::Doubtful(doubt) => {
+                format!("{subject} {count} voters, but {} may stop writes.", doubt.subject())
+            }
+            WriteProspect::Open if count.is_enough() => format!("{subject} {count} voters, which is a {goal}."),
+            WriteProspect::Open => format!("{subject} only {count} voters{restriction}, which is no {goal}."),
         }
     }
 
@@ -148,47 +150,51 @@ impl<'a> Standing<'a> {
     pub(super) fn warning(&self) -> Option<String> {
         let verdict = self.verdict();
         let is_bad = match verdict {
-            Verdict::Commits | Verdict::NotHere => false,
-            Verdict::Nowhere | Verdict::Unanswered | Verdict::Doubtful(_) => true,
-            Verdict::Open => !self.leads && !self.is_enough(),
+            WriteProspect::Commits | WriteProspect::NotHere => false,
+            WriteProspect::Nowhere | WriteProspect::Unanswered | WriteProspect::Doubtful(_) => true,
+            WriteProspect::Open => !self.leads && !self.is_enough(),
         };
         is_bad.then(|| self.sentence(verdict))
     }
 
-    pub(super) fn verdict(&self) -> Verdict {
+    pub(super) fn verdict(&self) -> WriteProspect {
         if !self.reach.servers.follow_rules() {
-            return Verdict::Open;
+            return WriteProspect::Open;
         }
         if self.is_enough() {
             return self.verdict_with_enough_voters();
         }
 
         if self.may_leave_joint_membership() {
-            Verdict::Open
+            WriteProspect::Open
         } else if self.has_no_way_to_commit() {
-            Verdict::Nowhere
+            WriteProspect::Nowhere
         } else if self.leads {
-            Verdict::NotHere
+            WriteProspect::NotHere
         } else {
-            Verdict::Open
+            WriteProspect::Open
         }
     }
 
-    fn verdict_with_enough_voters(&self) -> Verdict {
+    fn verdict_with_enough_voters(&self) -> WriteProspect {
         if !self.reach.stores(self.counter.id) {
-            return Verdict::Unanswered;
+            return WriteProspect::Unanswered;
         }
         if !self.has_both_quorums(&|id| self.is_counted(id)) {
             // A leader can go on committing as long as it stays. A group without one would win its election in vain.
             let doubt = if self.leads { self.disturber() } else { Some(Doubt::Quorums) };
-            return doubt.map_or(Verdict::Open, Verdict::Doubtful);
+            return doubt.map_or(WriteProspect::Open, WriteProspect::Doubtful);
         }
         if let Some(doubt) = self.doubt() {
-            return Verdict::Doubtful(doubt);
+            return WriteProspect::Doubtful(doubt);
         }
 
         // The majority doesn't need its faulty servers, but nothing is certain after a wiped disk or a forged message.
-        if self.group().all(|it| self.reach.servers.is_sound(it.id)) { Verdict::Commits } else { Verdict::Open }
+        if self.group().all(|it| self.reach.servers.is_sound(it.id)) {
+            WriteProspect::Commits
+        } else {
+            WriteProspect::Open
+        }
     }
 
     fn is_counted(&self, id: NodeId) -> bool {

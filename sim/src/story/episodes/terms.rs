@@ -9,7 +9,7 @@ use raftarium_core::{Event, Instant, NodeId, Role, Term};
 
 use super::campaign::Campaign;
 use super::election::{Defeat, Ending, Failure, Victory};
-use super::ended::{End, Ended};
+use super::ended::{Ended, EpisodeEnd};
 use super::servers::Servers;
 use super::words::Decided;
 use crate::model::trace::{Record, TraceEvent};
@@ -93,7 +93,7 @@ impl Terms {
         for rival in &mut self.campaigns {
             rival.is_beaten |= rival.term == term;
         }
-        ended.push(victory.campaign.began, record, End::Won(victory.into()));
+        ended.push(victory.campaign.began, record, EpisodeEnd::Won(victory.into()));
     }
 
     /// Ends the campaign of a server, if it has one.
@@ -106,8 +106,8 @@ impl Terms {
         if role == Role::PreCandidate {
             if !has_rival && !is_beaten {
                 self.losses += 1;
-                ended.take_last(&|end| matches!(end, End::PreVote(_)));
-                ended.push(began, record, End::PreVote(defeat));
+                ended.take_last(&|end| matches!(end, EpisodeEnd::PreVote(_)));
+                ended.push(began, record, EpisodeEnd::PreVote(defeat));
             }
             return;
         }
@@ -123,16 +123,16 @@ impl Terms {
         let failure = self.take_defeats(term, ended);
         self.losses += 1;
         if !ended.repeat(&failure) {
-            ended.push(began, record, End::NotWon(failure));
+            ended.push(began, record, EpisodeEnd::NotWon(failure));
         }
     }
 
     /// Removes all defeats of a term, including the ones that already have a sentence.
     fn take_defeats(&mut self, term: Term, ended: &mut Ended) -> Failure {
         let mut failure = match ended
-            .take(&|end| matches!(end, End::NotWon(told) if told.term == term && told.repeaters.is_empty()))
+            .take(&|end| matches!(end, EpisodeEnd::NotWon(told) if told.term == term && told.repeaters.is_empty()))
         {
-            Some(End::NotWon(told)) => told,
+            Some(EpisodeEnd::NotWon(told)) => told,
             _ => Failure { term, defeats: Vec::new(), repeaters: Vec::new() },
         };
         for defeat in self.defeats.extract_if(.., |defeat| defeat.campaign.term == term) {
@@ -152,7 +152,7 @@ impl Terms {
 /// Adds a defeat to the sentence about the winner of its term.
 fn add_rival(defeat: &Defeat, ended: &mut Ended) {
     ended.amend(&mut |end| match end {
-        End::Won(victory) if victory.campaign.term == defeat.campaign.term => {
+        EpisodeEnd::Won(victory) if victory.campaign.term == defeat.campaign.term => {
             victory.rivals.push(defeat.clone());
             true
         }

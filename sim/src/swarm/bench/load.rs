@@ -46,7 +46,7 @@ impl Write {
 
 /// The step of a path from one record to the next.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum PathStep {
     /// A server or a client takes a packet. It may have arrived earlier, while the process was busy.
     Taken {
         arrived: Instant,
@@ -66,7 +66,7 @@ enum Kind {
 struct Trace {
     leader: NodeId,
     first: u64,
-    records: Vec<(Instant, Option<RecordId>, Kind)>,
+    records: Vec<(Instant, Option<RecordId>, PathStep)>,
     /// The clients' current requests.
     requests: Sorted<ClientId, Request>,
     /// The arrival times of the packets on the lines.
@@ -86,7 +86,7 @@ struct Request {
 }
 
 impl Trace {
-    fn at(&self, id: RecordId) -> Option<&(Instant, Option<RecordId>, Kind)> {
+    fn at(&self, id: RecordId) -> Option<&(Instant, Option<RecordId>, PathStep)> {
         self.records.get(usize::try_from(id.0.checked_sub(self.first)?).ok()?)
     }
 
@@ -95,30 +95,30 @@ impl Trace {
             self.first = record.id.0;
         }
         let kind = match &record.what {
-            TraceEvent::Commanded(Command::Request { client, .. }) => Kind::Asks(*client),
+            TraceEvent::Commanded(Command::Request { client, .. }) => PathStep::Asks(*client),
             TraceEvent::Delivered { packet, .. } => {
-                Kind::Taken { arrived: self.arrivals.remove(packet).unwrap_or(record.at) }
+                PathStep::Taken { arrived: self.arrivals.remove(packet).unwrap_or(record.at) }
             }
             TraceEvent::WriteDurable { server, .. } => {
                 let ordered = record.cause.and_then(|cause| self.at(cause)).map_or(record.at, |&(at, ..)| at);
                 let free = self.written.insert(*server, record.at);
-                Kind::Written { began: free.map_or(ordered, |free| free.max(ordered)) }
+                PathStep::Written { began: free.map_or(ordered, |free| free.max(ordered)) }
             }
-            TraceEvent::WriteBegan { server, .. } if *server == self.leader => Kind::Begins,
+            TraceEvent::WriteBegan { server, .. } if *server == self.leader => PathStep::Begins,
             TraceEvent::Sent { from: Address::Server(from), what, .. }
                 if *from == self.leader && matches!(what.kind, PacketKind::Append { .. }) =>
             {
-                Kind::Begins
+                PathStep::Begins
             }
-            _ => Kind::Other,
+            _ => PathStep::Other,
         };
         if let TraceEvent::Sent { packet, .. } = &record.what {
             self.sent.push(*packet);
         }
         self.records.push((record.at, record.cause, kind));
-        if let Kind::Taken { arrived } = kind {
+        if let PathStep::Taken { arrived } = kind {
             let asked = record.cause.and_then(|sent| self.at(self.at(sent)?.1?));
-            if let Some(&(asked, _, Kind::Asks(client))) = asked {
+            if let Some(&(asked, _, PathStep::Asks(client))) = asked {
                 self.requests.insert(client, Request { asked, arrived, taken: record.at });
             }
         }
@@ -136,20 +136,20 @@ impl Trace {
         let Request { asked, arrived, taken } = *self.requests.get(&client)?;
         let mut write = Write { network: arrived.since(asked), waiting: taken.since(arrived), ..Write::default() };
         let (mut at, mut cause, mut kind) = *self.at(answer)?;
-        while kind != Kind::Begins && at > taken {
+        while kind != PathStep::Begins && at > taken {
             let Some(&(before, next, above)) = cause.and_then(|cause| self.at(cause)) else { break };
             let before_it = before.max(taken);
             let all = at.since(before_it);
             match kind {
-                Kind::Taken { arrived } => {
+                PathStep::Taken { arrived } => {
                     let network = arrived.since(before_it);
                     (write.network, write.waiting) = (write.network + network, write.waiting + (all - network));
                 }
-                Kind::Written { began } => {
+                PathStep::Written { began } => {
                     let disk = at.since(began.max(before_it));
                     (write.disk, write.waiting) = (write.disk + disk, write.waiting + (all - disk));
                 }
-                Kind::Asks(_) | Kind::Begins | Kind::Other => write.waiting += all,
+                PathStep::Asks(_) | PathStep::Begins | PathStep::Other => write.waiting += all,
             }
             (at, cause, kind) = (before, next, above);
         }

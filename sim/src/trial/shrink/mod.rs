@@ -50,7 +50,7 @@ pub fn shrink_by<V: PartialEq>(
 ) -> Option<Shrunk<V>> {
     let (broken, at) = find(trial)?;
     let best = Shrunk { trial: trial.clone(), broken, at, tries: 0 };
-    let mut search = Search { parts: Parts::of(trial), best, tries_max, find, go_on, stopped: false };
+    let mut search = Shrinker { parts: Parts::of(trial), best, tries_max, find, go_on, stopped: false };
     search.run();
     Some(search.best)
 }
@@ -94,7 +94,7 @@ impl Parts {
     }
 }
 
-struct Search<V, F, G> {
+struct Shrinker<V, F, G> {
     parts: Parts,
     best: Shrunk<V>,
     tries_max: u32,
@@ -103,7 +103,7 @@ struct Search<V, F, G> {
     stopped: bool,
 }
 
-impl<V, F, G> Search<V, F, G>
+impl<V, F, G> Shrinker<V, F, G>
 where
     V: PartialEq,
     F: FnMut(&Trial) -> Option<(V, Instant)>,

@@ -15,7 +15,7 @@ use crate::outlook::Fate;
 use crate::whiteboard::answer::{Answer, EntryAnswer, Role, ServerAnswer};
 use crate::whiteboard::board::id_of;
 use crate::whiteboard::caveats::ONLY_THE_BOARD;
-use crate::whiteboard::stage::Stage;
+use crate::whiteboard::stage::ManualWorld;
 use crate::whiteboard::stage::effects::{Change, Effect};
 use crate::whiteboard::verdict::{Subject, Weight, spans, weight};
 use crate::whiteboard::{Whiteboard, read};
@@ -74,7 +74,7 @@ impl Whiteboard {
     #[must_use]
     pub fn write(&self, subject: Subject, form: Form<'_>) -> String {
         let mut answer = self.answer();
-        if self.stage.as_ref().is_ok_and(Stage::have_members_changed) {
+        if self.stage.as_ref().is_ok_and(ManualWorld::have_members_changed) {
             // The text also tells of steps from before the change, which had another majority.
             let servers = count(self.board.servers.len() as u64, "server", "servers");
             answer.cluster = format!("The story begins with {servers}, and ends with {}", answer.cluster);

@@ -18,7 +18,7 @@ use super::board::{Board, Members, Server, Status, id_of};
 use super::changes;
 use super::commitment::Commitments;
 use super::names::Names;
-use super::stage::Stage;
+use super::stage::ManualWorld;
 use crate::model::address::position;
 use crate::outlook::doubt::voters;
 use crate::outlook::pending::Logs;
@@ -27,7 +27,7 @@ use crate::outlook::pending::Logs;
 pub(super) struct Electorate<'a> {
     states: &'a [State],
     /// The run, which knows the votes that are under way.
-    stage: Option<&'a Stage>,
+    stage: Option<&'a ManualWorld>,
     names: Names,
     changes: Mistakes,
     are_members_changing: bool,
@@ -90,7 +90,7 @@ fn state(board: &Board, server: &Server, newest: Term) -> State {
 }
 
 impl<'a> Electorate<'a> {
-    pub(super) fn new(board: &Board, states: &'a [State], stage: Option<&'a Stage>) -> Self {
+    pub(super) fn new(board: &Board, states: &'a [State], stage: Option<&'a ManualWorld>) -> Self {
         let are_members_changing = board.members == Members::Changing || stage.is_some_and(has_unsettled_members);
         Self { states, stage, names: board.names(), changes: board.changes, are_members_changing }
     }
@@ -169,7 +169,7 @@ impl<'a> Electorate<'a> {
 
 /// Whether candidates may count different members. Only Raft's own rules keep a server from winning with the members from
 /// before a committed change.
-fn has_unsettled_members(stage: &Stage) -> bool {
+fn has_unsettled_members(stage: &ManualWorld) -> bool {
     let world = stage.world();
     stage.have_members_changed() && voters(world, &Logs::of(world), stage.commands()).is_err()
 }

@@ -10,7 +10,7 @@ use super::Electorate;
 use crate::model::text::{count, list, subject};
 use crate::outlook::doubt::Doubt;
 use crate::outlook::log::{Log, majority};
-use crate::outlook::reasons::Cluster;
+use crate::outlook::reasons::VoterLogs;
 use crate::whiteboard::answer::{ElectionAnswer, Present, Role, ServerAnswer, Stance};
 use crate::whiteboard::board::id_of;
 use crate::whiteboard::changes;
@@ -92,7 +92,7 @@ impl Electorate<'_> {
         }
 
         let ids = Vec::from_iter(self.positions().map(id_of));
-        Cluster { ids: &ids, logs: &logs, naming: self.names.naming() }.election(candidate)
+        VoterLogs { ids: &ids, logs: &logs, naming: self.names.naming() }.election(candidate)
     }
 
     /// Names what must happen before all servers take part in an election.

@@ -11,7 +11,7 @@ use crate::model::naming::Naming;
 use crate::model::order::Order;
 use crate::model::text::{count, list, subject};
 use crate::outlook::log::{Log, majority};
-use crate::outlook::reasons::{Cluster, entry};
+use crate::outlook::reasons::{VoterLogs, entry};
 use crate::whiteboard::board::{Board, id_of};
 use crate::whiteboard::history::Obstacle;
 
@@ -84,7 +84,7 @@ impl Flaw {
                      (Leader Completeness, §5.4).",
                     entry(id),
                     names.of(ids[plan.victory().leader]),
-                    Cluster { ids: &ids, logs: &board.logs(), naming: names.naming() }.way(plan),
+                    VoterLogs { ids: &ids, logs: &board.logs(), naming: names.naming() }.way(plan),
                     server = names.of(server)
                 )
             }

@@ -8,11 +8,11 @@ use alloc::vec::Vec;
 use raftarium_core::{self as raft, AppendReply, EntryId, HardState, Node, NodeId, ProgressState};
 
 use super::model::{
-    Body, Cluster, Data, Entry, History, Id, Index, Log, Logs, Message, Model, Pace, Progress, Role, Rules,
-    SERVERS_MAX, Server, Term, Wait,
+    Body, Data, Entry, History, Id, Index, Log, Logs, Message, Model, Pace, Progress, Role, Rules, SERVERS_MAX,
+    SearchState, Server, Term, Wait,
 };
 use crate::model::address::position;
-use crate::whiteboard::stage::{Stage, Waiting};
+use crate::whiteboard::stage::{ManualWorld, Waiting};
 use crate::whiteboard::{Board, Members, changes};
 
 /// Each move copies and compares all waiting messages, so more of them would make a slice of the search too long.
@@ -30,7 +30,7 @@ pub(super) enum Obstacle {
     Bug,
 }
 
-pub(super) fn model(board: &Board, stage: &Stage) -> Result<Model, Obstacle> {
+pub(super) fn model(board: &Board, stage: &ManualWorld) -> Result<Model, Obstacle> {
     let (count, waiting) = (stage.ids().count(), stage.waiting());
     if board.members == Members::Changing || stage.have_members_changed() {
         return Err(Obstacle::Members);
@@ -59,7 +59,7 @@ pub(super) fn model(board: &Board, stage: &Stage) -> Result<Model, Obstacle> {
     Ok(Model::new(rules, logs, cluster))
 }
 
-pub(super) fn cluster(stage: &Stage, logs: &mut Logs) -> Result<Cluster, Obstacle> {
+pub(super) fn cluster(stage: &ManualWorld, logs: &mut Logs) -> Result<SearchState, Obstacle> {
     let mut servers = Vec::new();
     for id in stage.ids() {
         servers.push(server(stage, id, logs)?);
@@ -69,10 +69,10 @@ pub(super) fn cluster(stage: &Stage, logs: &mut Logs) -> Result<Cluster, Obstacl
     for waiting in stage.waiting() {
         messages.push(message(&waiting)?);
     }
-    Ok(Cluster { servers, messages, history: history(stage, logs), ..Cluster::default() })
+    Ok(SearchState { servers, messages, history: history(stage, logs), ..SearchState::default() })
 }
 
-fn server(stage: &Stage, id: NodeId, logs: &mut Logs) -> Result<Server, Obstacle> {
+fn server(stage: &ManualWorld, id: NodeId, logs: &mut Logs) -> Result<Server, Obstacle> {
     let saved = stage.world().servers()[position(id)].disk.durable();
     let node = stage.world().node(id);
     if node.map_or(saved.base, |node| node.log().snapshot()) != EntryId::ZERO {
@@ -154,7 +154,7 @@ fn message(waiting: &Waiting) -> Result<Message, Obstacle> {
     })
 }
 
-fn history(stage: &Stage, logs: &mut Logs) -> History {
+fn history(stage: &ManualWorld, logs: &mut Logs) -> History {
     let checks = &stage.world().checks;
     let mut history = History::default();
 

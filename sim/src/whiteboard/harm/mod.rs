@@ -30,9 +30,9 @@ use self::bounds::Bounds;
 use self::model::Move;
 use self::replay::Replay;
 use self::search::{Pause, STATE_BYTES, Search};
-use self::words::End;
-use super::stage::Stage;
-use super::{Board, Verdict, Whiteboard};
+use self::words::SearchEnd;
+use super::stage::ManualWorld;
+use super::{Board, OriginVerdict, Whiteboard};
 
 /// Enough for about 1.6 million states, which take ten to twenty seconds in a browser.
 const MEMORY: usize = 128 << 20;
@@ -114,7 +114,7 @@ pub struct HarmSearch {
 }
 
 struct Work {
-    stage: Stage,
+    stage: ManualWorld,
     search: Search,
     /// The shortest run so far that has done harm on the core.
     best: Option<Replay>,
@@ -167,8 +167,8 @@ impl Whiteboard {
     }
 
     /// Whether the paper's proof of safety holds for this board, so that a search would spend its budget in vain.
-    fn is_covered_by_proof(&self, stage: &Stage) -> bool {
-        let is_possible = matches!(self.origin.verdict, Verdict::Possible(_));
+    fn is_covered_by_proof(&self, stage: &ManualWorld) -> bool {
+        let is_possible = matches!(self.origin.verdict, OriginVerdict::Possible(_));
         self.board.changes.is_empty() && self.board.unread.is_empty() && is_possible && !stage.has_lost_disk()
     }
 }
@@ -199,10 +199,10 @@ impl HarmSearch {
             }
             Pause::Found(run) => {
                 work.best = Some(work.confirm(&run)?);
-                End::Exhausted
+                SearchEnd::Exhausted
             }
-            Pause::Exhausted | Pause::NothingShorter => End::Exhausted,
-            Pause::OutOfMemory => End::OutOfMemory,
+            Pause::Exhausted | Pause::NothingShorter => SearchEnd::Exhausted,
+            Pause::OutOfMemory => SearchEnd::OutOfMemory,
         };
 
         let result = work.result(&self.board, end);
@@ -225,7 +225,7 @@ impl HarmSearch {
     #[must_use]
     pub fn give_up(&self) -> Harm {
         match &self.work {
-            Ok(work) => work.result(&self.board, End::OutOfTime),
+            Ok(work) => work.result(&self.board, SearchEnd::OutOfTime),
             Err(result) => result.clone(),
         }
     }
@@ -248,7 +248,7 @@ impl Work {
         replay
     }
 
-    fn result(&self, board: &Board, end: End) -> Harm {
+    fn result(&self, board: &Board, end: SearchEnd) -> Harm {
         let result = if let Some(replay) = &self.best {
             words::found(board, replay)
         } else if self.is_in_doubt {

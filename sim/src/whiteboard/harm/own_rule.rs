@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 use super::{OwnRule, replay};
 use crate::whiteboard::changes;
 use crate::whiteboard::origin::Origin;
-use crate::whiteboard::stage::{Refusal, Stage};
+use crate::whiteboard::stage::{ManualWorld, Refusal};
 use crate::whiteboard::step::Step;
 use crate::whiteboard::{Board, Role, State};
 
@@ -71,7 +71,7 @@ fn name_of_step(texts: &[String], place: usize) -> String {
 }
 
 fn play(board: &Board, origin: &Origin, lines: &[Option<&Step>]) -> Option<Course> {
-    let mut stage = Stage::start(board, origin).ok()?;
+    let mut stage = ManualWorld::start(board, origin).ok()?;
     let mut course = Course::default();
 
     for &line in lines {

@@ -10,7 +10,7 @@ use super::model::{Group, Id, Model, Move};
 use super::search::Search;
 use crate::checks::{Breach, Conflict};
 use crate::whiteboard::board::id_of;
-use crate::whiteboard::stage::Stage;
+use crate::whiteboard::stage::ManualWorld;
 use crate::whiteboard::step::{Deed, Handling, Messages, Resume, Step};
 
 /// Steps that have done harm on the core.
@@ -28,7 +28,7 @@ pub(super) enum Damage {
 }
 
 /// Returns the first harm on a stage. Other violations, such as a second vote in a term, are only steps towards harm.
-pub(super) fn damage(stage: &Stage) -> Option<Damage> {
+pub(super) fn damage(stage: &ManualWorld) -> Option<Damage> {
     let world = stage.world();
     world.violations().iter().find_map(|violation| damage_in(world.breach(violation.after)?))
 }
@@ -48,7 +48,7 @@ const fn damage_in(breach: &Breach) -> Option<Damage> {
 }
 
 /// Plays a run on a copy of the stage. Returns `None` if the core refuses a step, or if no check notices harm.
-pub(super) fn play(stage: &Stage, search: &mut Search, run: &[Move]) -> Option<Replay> {
+pub(super) fn play(stage: &ManualWorld, search: &mut Search, run: &[Move]) -> Option<Replay> {
     let mut stage = stage.clone();
     search.model.cluster.reset_to(&search.start);
 
@@ -63,7 +63,7 @@ pub(super) fn play(stage: &Stage, search: &mut Search, run: &[Move]) -> Option<R
 }
 
 /// Returns the step for the next move of a model, whose state the stage shares.
-pub(super) fn step_of(next: Move, model: &Model, stage: &Stage) -> Step {
+pub(super) fn step_of(next: Move, model: &Model, stage: &ManualWorld) -> Step {
     match next {
         Move::Wins { server, term, voters } => {
             Step::Wins { server: node(server), term: Some(Term(term.into())), voters: Some(nodes(model, voters)) }
@@ -98,7 +98,7 @@ pub(super) fn step_of(next: Move, model: &Model, stage: &Stage) -> Step {
 }
 
 /// Returns a write that no log has, so that a reader can tell the entries apart.
-fn new_command(stage: &Stage) -> String {
+fn new_command(stage: &ManualWorld) -> String {
     let states = stage.states();
     let mut value = 1;
     loop {

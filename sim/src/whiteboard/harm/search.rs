@@ -7,7 +7,7 @@
 use alloc::vec::Vec;
 
 use super::bounds::Bounds;
-use super::model::{Cluster, Model, Move};
+use super::model::{Model, Move, SearchState};
 use super::moves;
 use super::symmetry::{Fingerprints, Shape};
 
@@ -41,7 +41,7 @@ pub(super) enum Pause {
 pub(super) struct Search {
     pub(super) model: Model,
     pub(super) bounds: Bounds,
-    pub(super) start: Cluster,
+    pub(super) start: SearchState,
     pub(super) states_max: usize,
     /// All runs of this length were tried.
     pub(super) steps_covered: usize,
@@ -51,7 +51,7 @@ pub(super) struct Search {
     visits: Vec<Visit>,
     /// The number of the state whose moves are being tried, its cluster, and its remaining moves.
     current: usize,
-    cluster: Cluster,
+    cluster: SearchState,
     untried: alloc::vec::IntoIter<Move>,
     /// The number of the last state that is as far from the start as the current one.
     level_end: usize,

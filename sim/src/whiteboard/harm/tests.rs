@@ -6,12 +6,12 @@ use alloc::vec::Vec;
 use raftarium_core::{Comparison, Mistakes};
 
 use super::bounds::Bounds;
-use super::model::{Cluster, Group, Model, Move, Progress, Role, Wait};
+use super::model::{Group, Model, Move, Progress, Role, SearchState, Wait};
 use super::search::{Pause, Search};
 use super::symmetry::{Fingerprints, Hashes, Shape, mix};
 use super::{import, moves, replay};
 use crate::whiteboard::changes;
-use crate::whiteboard::stage::Stage;
+use crate::whiteboard::stage::ManualWorld;
 use crate::whiteboard::{Board, Whiteboard, read};
 
 const THREE: &str = "S1:\nS2:\nS3:";
@@ -34,7 +34,7 @@ fn single_changes() -> Vec<Mistakes> {
     all
 }
 
-fn start(text: &str, changes: Mistakes) -> (Stage, Model) {
+fn start(text: &str, changes: Mistakes) -> (ManualWorld, Model) {
     let whiteboard = Whiteboard::new(Board { changes, ..read(text).unwrap() });
     let stage = whiteboard.stage.unwrap();
     let model = import::model(&whiteboard.board, &stage).unwrap();
@@ -46,8 +46,8 @@ fn all_faults(model: &Model) -> Bounds {
 }
 
 /// Clears what the core doesn't show, and what a server keeps from an earlier role.
-fn visible(cluster: &Cluster) -> Cluster {
-    let mut cluster = Cluster { late_elections: 0, late_rounds: 0, ..cluster.clone() };
+fn visible(cluster: &SearchState) -> SearchState {
+    let mut cluster = SearchState { late_elections: 0, late_rounds: 0, ..cluster.clone() };
     let count = cluster.servers.len();
     for (id, server) in cluster.servers.iter_mut().enumerate() {
         server.round = 0;

@@ -21,7 +21,7 @@ use crate::whiteboard::changes::{self, OMISSIONS};
 
 /// Why a search has ended without harm.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum End {
+pub(super) enum SearchEnd {
     Exhausted,
     OutOfMemory,
     OutOfTime,
@@ -102,9 +102,9 @@ pub(super) fn unchanged(board: &Board) -> Harm {
     }
 }
 
-pub(super) fn not_found(board: &Board, search: &Search, end: End) -> Harm {
+pub(super) fn not_found(board: &Board, search: &Search, end: SearchEnd) -> Harm {
     let reach = match (end, search.steps_covered) {
-        (End::Exhausted, _) => format!("all runs with up to {NEW_TERMS} new terms and {NEW_ENTRIES} new entries"),
+        (SearchEnd::Exhausted, _) => format!("all runs with up to {NEW_TERMS} new terms and {NEW_ENTRIES} new entries"),
         (_, 0) => return cannot_tell(board, "Its budget has ended before it has tried all first steps."),
         (_, steps) => format!("all runs of up to {}", count(steps as u64, "step", "steps")),
     };
@@ -112,13 +112,17 @@ pub(super) fn not_found(board: &Board, search: &Search, end: End) -> Harm {
     // Each rule in the list exists because some run does harm without it.
     let omitted = OMISSIONS.iter().find(|omission| omission.is_in(board.changes));
     let doubt = match (end, omitted) {
-        (End::OutOfMemory, _) => Some("The search has used up its memory. Fewer servers let it look further.".into()),
-        (End::OutOfTime, _) => Some("The search has run out of time. Fewer servers let it look further.".into()),
-        (End::Exhausted, Some(omission)) => {
+        (SearchEnd::OutOfMemory, _) => {
+            Some("The search has used up its memory. Fewer servers let it look further.".into())
+        }
+        (SearchEnd::OutOfTime, _) => Some("The search has run out of time. Fewer servers let it look further.".into()),
+        (SearchEnd::Exhausted, Some(omission)) => {
             Some(format!("Other clusters come to harm “{}”, and this one might with more faults.", omission.line))
         }
-        (End::Exhausted, None) if !board.unread.is_empty() => Some("A line of the board is not understood.".into()),
-        (End::Exhausted, None) => None,
+        (SearchEnd::Exhausted, None) if !board.unread.is_empty() => {
+            Some("A line of the board is not understood.".into())
+        }
+        (SearchEnd::Exhausted, None) => None,
     };
 
     let (found, verdict, remark) = match doubt {

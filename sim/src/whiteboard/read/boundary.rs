@@ -5,7 +5,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::clean::{Kind, Plain};
+use super::clean::{LineKind, Plain};
 use super::head::is_same_name;
 use super::roster::{COMPARED_MAX, Style, are_related};
 use super::row::{Habits, Row};
@@ -37,7 +37,7 @@ pub(super) fn end_of_logs(lines: &[Plain]) -> usize {
         }
     }
 
-    let has_size = lines.iter().any(|line| line.kind == Kind::Size);
+    let has_size = lines.iter().any(|line| line.kind == LineKind::Size);
     if has_size || names.len() < 2 {
         names.extend(series::of_steps(lines));
     }

@@ -23,12 +23,12 @@ pub(super) struct Plain {
     pub(super) note: String,
     /// Whether the border of a table follows.
     pub(super) is_underlined: bool,
-    pub(super) kind: Kind,
+    pub(super) kind: LineKind,
 }
 
 /// What the reader has found a line to be.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum LineKind {
     /// No part of the reader has claimed the line yet.
     #[default]
     Open,
@@ -52,7 +52,7 @@ impl Plain {
     }
 
     pub(super) const fn has_logs(&self) -> bool {
-        matches!(self.kind, Kind::Log | Kind::SentenceWithLogs)
+        matches!(self.kind, LineKind::Log | LineKind::SentenceWithLogs)
     }
 }
 

@@ -7,7 +7,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 
-use super::clean::{Kind, Plain};
+use super::clean::{LineKind, Plain};
 use super::layout::{self, Layout};
 use super::roster::Style;
 use super::servers::{self, Written};
@@ -20,7 +20,7 @@ use crate::whiteboard::names::Names;
 const USUAL_SIZE: usize = 3;
 
 #[derive(Default)]
-pub(super) struct Cluster {
+pub(super) struct WrittenCluster {
     pub(super) servers: Vec<Written>,
     /// The first index, if a row of indexes states it.
     pub(super) first_index: Option<u64>,
@@ -29,7 +29,7 @@ pub(super) struct Cluster {
     pub(super) readings: Vec<String>,
 }
 
-impl Cluster {
+impl WrittenCluster {
     pub(super) fn read(lines: &mut [Plain], settings: &Settings) -> Result<Self, ReadError> {
         let end = boundary::end_of_logs(lines);
         let mut layout = Layout::read(&mut lines[..end])?;
@@ -78,7 +78,7 @@ impl Cluster {
     fn without_rows(lines: &mut [Plain], settings: &Settings) -> Result<Self, ReadError> {
         // Indexes without logs mean nothing.
         for line in lines.iter_mut().filter(|line| line.has_logs()) {
-            line.kind = Kind::Open;
+            line.kind = LineKind::Open;
         }
 
         let names = Names::new(series::of_steps(lines));
@@ -127,7 +127,7 @@ fn doubt_lone_word(layout: &mut Layout, lines: &mut [Plain]) {
 /// Returns the smallest usual cluster that fits the steps and the changed rules. `None` if the text has neither.
 fn assumed_size(lines: &[Plain], settings: &Settings, names: &Names) -> Option<usize> {
     let for_steps = series::needed_by_steps(lines, names);
-    let has_changes = lines.iter().any(|line| line.kind == Kind::Change || nearest::change(&line.words).is_some());
+    let has_changes = lines.iter().any(|line| line.kind == LineKind::Change || nearest::change(&line.words).is_some());
     if for_steps.is_none() && !has_changes {
         return None;
     }

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use super::cell::{Cell, Numbers};
 use super::cells::{LonePair, first_of_consecutive};
-use super::clean::{Kind, Plain};
+use super::clean::{LineKind, Plain};
 use super::commands::command;
 use super::facts::{Facts, LoneTerm, spelled_terms};
 use super::head::{Head, is_index_name};
@@ -41,7 +41,7 @@ pub(super) struct Indexes {
 pub(super) fn open_lines(lines: &[Plain]) -> Vec<Source> {
     let mut open = Vec::new();
     for (place, line) in lines.iter().enumerate() {
-        if line.kind == Kind::Open {
+        if line.kind == LineKind::Open {
             open.push(Source { place, words: line.words.clone(), is_certain: false });
         }
     }
@@ -83,15 +83,15 @@ impl Layout {
         let mut layout = Self { readings, has_names, ..Self::default() };
 
         // A line without a source, such as the headings of a table, has gone into other rows.
-        for line in lines.iter_mut().filter(|line| line.kind == Kind::Open) {
-            line.kind = Kind::Log;
+        for line in lines.iter_mut().filter(|line| line.kind == LineKind::Open) {
+            line.kind = LineKind::Log;
         }
 
         for (at, (source, row)) in sources.iter().zip(&rows).enumerate() {
             let line = &mut lines[source.place];
             line.kind = match row {
                 Some(row) => layout.add_row(line, source, row, &roster, at)?,
-                None => Kind::Open,
+                None => LineKind::Open,
             };
             layout.follows_logs = line.has_logs();
         }
@@ -106,7 +106,7 @@ impl Layout {
         row: &Row,
         roster: &Roster<'_>,
         at: usize,
-    ) -> Result<Kind, ReadError> {
+    ) -> Result<LineKind, ReadError> {
         let is_used = match (&row.head, &row.stray_word) {
             (Head::Name(name), None) => {
                 let judgement = if source.is_certain { Judgement::Server } else { roster.judge(at) };
@@ -128,15 +128,15 @@ impl Layout {
             (Head::Indexes, _) => self.add_named_indexes(line.number, row)?,
             (Head::Terms | Head::None, _) => self.add_unnamed(line.number, row)?,
         };
-        Ok(if is_used { Kind::Log } else { Kind::Open })
+        Ok(if is_used { LineKind::Log } else { LineKind::Open })
     }
 
-    fn add_named(&mut self, line: &Plain, row: &Row, name: &str, judgement: Judgement) -> Result<Kind, ReadError> {
+    fn add_named(&mut self, line: &Plain, row: &Row, name: &str, judgement: Judgement) -> Result<LineKind, ReadError> {
         Ok(match judgement {
             Judgement::Server => {
                 Written::of_row(line.number, name.into(), row).add_to(&mut self.servers)?;
                 let is_sentence = several::split(&line.words).is_some_and(|several| several.is_sentence);
-                if is_sentence { Kind::SentenceWithLogs } else { Kind::Log }
+                if is_sentence { LineKind::SentenceWithLogs } else { LineKind::Log }
             }
             Judgement::Quantity => {
                 let reason =
@@ -147,10 +147,10 @@ impl Layout {
                     }
                     _ => None,
                 };
-                Kind::Doubtful(Doubt { reason, nearest })
+                LineKind::Doubtful(Doubt { reason, nearest })
             }
             Judgement::Stranger => stranger(line, name),
-            Judgement::Other => Kind::Open,
+            Judgement::Other => LineKind::Open,
         })
     }
 
@@ -250,10 +250,10 @@ impl Layout {
 }
 
 /// Doubts that a row is a server, and offers the row with a role.
-pub(super) fn stranger(line: &Plain, name: &str) -> Kind {
+pub(super) fn stranger(line: &Plain, name: &str) -> LineKind {
     let reason = format!("“{name}” is unlike the names of the other servers. If it is a server, add its role.");
     let nearest = line.words.split_once(name).map(|(before, after)| format!("{before}{name} (follower){after}"));
-    Kind::Doubtful(Doubt { reason, nearest })
+    LineKind::Doubtful(Doubt { reason, nearest })
 }
 
 /// Reads all rows with the habits that the longer rows show.

@@ -48,8 +48,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use self::clean::{Kind, Plain};
-use self::cluster::Cluster;
+use self::clean::{LineKind, Plain};
+use self::cluster::WrittenCluster;
 pub(super) use self::commands::{COMMAND_MAX, command, is_no_op, quoted};
 pub(super) use self::facts::is_status;
 pub(super) use self::roster::needs_role;
@@ -134,7 +134,7 @@ pub fn read(text: &str) -> Result<Board, ReadError> {
 
 fn read_lines(mut lines: Vec<Plain>) -> Result<Board, ReadError> {
     let mut settings = Settings::read(&mut lines);
-    let mut cluster = Cluster::read(&mut lines, &settings)?;
+    let mut cluster = WrittenCluster::read(&mut lines, &settings)?;
     settings.check(&mut lines, cluster.servers.len());
 
     let names = servers::settle_names(&mut cluster.servers)?;
@@ -154,7 +154,7 @@ fn read_lines(mut lines: Vec<Plain>) -> Result<Board, ReadError> {
         members: settings.members,
         lines: story.lines,
         unread: story.unread,
-        change_lines: lines.iter().filter(|line| line.kind == Kind::Change).map(|line| line.number).collect(),
+        change_lines: lines.iter().filter(|line| line.kind == LineKind::Change).map(|line| line.number).collect(),
         readings: cluster.readings,
     })
 }

@@ -5,7 +5,7 @@ use alloc::string::String;
 
 use raftarium_core::Mistakes;
 
-use super::clean::{Kind, Plain};
+use super::clean::{LineKind, Plain};
 use super::nearest;
 use super::unread::Doubt;
 use super::words::{is_one_of, keyed};
@@ -37,49 +37,51 @@ impl Settings {
         settings
     }
 
-    fn add(&mut self, line: &Plain) -> Kind {
+    fn add(&mut self, line: &Plain) -> LineKind {
         if let Some(members) = members(&line.words) {
             if self.members != Members::Changing {
                 self.members = members;
             }
-            return Kind::Members;
+            return LineKind::Members;
         }
         if let Some(servers) = size(&line.words) {
             self.size.get_or_insert(Size { line: line.number, servers });
-            return Kind::Size;
+            return LineKind::Size;
         }
 
         // "Without a leader, who commits?" changes no rule.
         if line.is_question() {
-            return Kind::Open;
+            return LineKind::Open;
         }
         let reason = match changes::read(&line.words, self.changes) {
             Some(Ok(changes)) => {
                 self.changes = changes;
-                return Kind::Change;
+                return LineKind::Change;
             }
             Some(Err(reason)) => reason,
             None if nearest::change(&line.words).is_some() => "This is almost a change of a rule.".into(),
-            None => return Kind::Open,
+            None => return LineKind::Open,
         };
-        Kind::Doubtful(Doubt { reason, nearest: nearest::change(&line.words) })
+        LineKind::Doubtful(Doubt { reason, nearest: nearest::change(&line.words) })
     }
 
     /// Takes back the settings that don't fit the number of servers, and marks their lines.
     pub(super) fn check(&mut self, lines: &mut [Plain], servers: usize) {
         self.changes = Mistakes::default();
         for line in lines {
-            if line.kind == Kind::Size && size(&line.words) != Some(servers) {
+            if line.kind == LineKind::Size && size(&line.words) != Some(servers) {
                 let reason = format!("The other lines describe a cluster of {servers}.");
-                line.kind = Kind::Doubtful(Doubt { reason, nearest: Some(format!("{servers} servers")) });
+                line.kind = LineKind::Doubtful(Doubt { reason, nearest: Some(format!("{servers} servers")) });
             }
 
-            if line.kind == Kind::Change
+            if line.kind == LineKind::Change
                 && let Some(Ok(changes)) = changes::read(&line.words, self.changes)
             {
                 match changes::check(changes, servers) {
                     Ok(()) => self.changes = changes,
-                    Err(reason) => line.kind = Kind::Doubtful(Doubt { reason, nearest: with_number(line, servers) }),
+                    Err(reason) => {
+                        line.kind = LineKind::Doubtful(Doubt { reason, nearest: with_number(line, servers) })
+                    }
                 }
             }
         }

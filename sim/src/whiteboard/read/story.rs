@@ -7,8 +7,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::clean::{Kind, Plain};
-use super::cluster::Cluster;
+use super::clean::{LineKind, Plain};
+use super::cluster::WrittenCluster;
 use super::facts::Facts;
 use super::head::is_id;
 use super::row::{Habits, Row};
@@ -38,7 +38,7 @@ pub(super) struct Story {
 
 impl Story {
     /// Reads the remaining lines. Sentences with facts, such as "S1 is the leader", change the servers.
-    pub(super) fn read(lines: &[Plain], cluster: &mut Cluster, names: Names) -> Result<Self, ReadError> {
+    pub(super) fn read(lines: &[Plain], cluster: &mut WrittenCluster, names: Names) -> Result<Self, ReadError> {
         let mut story = Self {
             question: Vec::new(),
             lines: Vec::new(),
@@ -72,7 +72,10 @@ impl Story {
 
     /// Whether a line is a sentence that says nothing about the cluster. A bare heading is not worth keeping.
     fn is_aside(&self, line: &Plain) -> bool {
-        line.kind == Kind::Open && !is_heading(line) && !is_heading_of_logs(line) && prose::is_aside(line, &self.names)
+        line.kind == LineKind::Open
+            && !is_heading(line)
+            && !is_heading_of_logs(line)
+            && prose::is_aside(line, &self.names)
     }
 
     fn check_length(&self, line: &Plain) -> Result<(), ReadError> {
@@ -85,21 +88,21 @@ impl Story {
     /// Adds a line above or among the logs.
     fn add_upper(&mut self, line: &Plain, servers: &mut [Written]) {
         match &line.kind {
-            Kind::Members | Kind::Size | Kind::Change | Kind::Log => {}
-            Kind::SentenceWithLogs => self.question.push(line.written.clone()),
-            Kind::Doubtful(doubt) => self.report(line, doubt.clone()),
-            Kind::Open if line.written.is_empty() || add_facts(&line.words, &self.names, servers) => {}
-            Kind::Open if prose::is_question(line, &self.names) => self.question.push(line.written.clone()),
-            Kind::Open if steps::is_step(&line.words, &self.names) => {
+            LineKind::Members | LineKind::Size | LineKind::Change | LineKind::Log => {}
+            LineKind::SentenceWithLogs => self.question.push(line.written.clone()),
+            LineKind::Doubtful(doubt) => self.report(line, doubt.clone()),
+            LineKind::Open if line.written.is_empty() || add_facts(&line.words, &self.names, servers) => {}
+            LineKind::Open if prose::is_question(line, &self.names) => self.question.push(line.written.clone()),
+            LineKind::Open if steps::is_step(&line.words, &self.names) => {
                 self.report(line, Doubt::because("This step stands above a log. Move it below the logs."));
             }
-            Kind::Open if is_heading(line) || is_heading_of_logs(line) => {}
-            Kind::Open => self.report(line, Doubt::because(NO_LOG)),
+            LineKind::Open if is_heading(line) || is_heading_of_logs(line) => {}
+            LineKind::Open => self.report(line, Doubt::because(NO_LOG)),
         }
 
         // The note leaves its row, so it needs the name of the server.
         match servers.iter().find(|server| server.line == line.number) {
-            Some(server) if line.kind == Kind::Log && !line.note.is_empty() => {
+            Some(server) if line.kind == LineKind::Log && !line.note.is_empty() => {
                 self.question.push(format!("{}: {}", server.name, line.note));
             }
             _ => self.question.push(line.note.clone()),
@@ -108,7 +111,7 @@ impl Story {
 
     /// Adds a line below the logs.
     fn add_lower(&mut self, line: &Plain, servers: &mut [Written]) {
-        if let Kind::Doubtful(doubt) = &line.kind {
+        if let LineKind::Doubtful(doubt) = &line.kind {
             return self.add_unread(line, doubt.clone());
         }
 
@@ -117,7 +120,7 @@ impl Story {
             self.is_asking = is_question;
         }
 
-        let is_setting = line.kind != Kind::Open;
+        let is_setting = line.kind != LineKind::Open;
         if is_setting || is_heading(line) || !self.has_steps && add_facts(&line.words, &self.names, servers) {
             self.question.push(line.note.clone());
         } else if is_question && !self.has_steps {

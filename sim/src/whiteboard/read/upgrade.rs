@@ -16,8 +16,8 @@ use alloc::string::String;
 use raftarium_core::{Mistake, Mistakes, Persistent};
 
 use super::arrays::Array;
-use super::clean::{self, Kind, Plain, RAFT_FENCE};
-use super::cluster::Cluster;
+use super::clean::{self, LineKind, Plain, RAFT_FENCE};
+use super::cluster::WrittenCluster;
 use super::commands::command;
 use super::layout::{self, Layout};
 use super::row::{Habits, Row};
@@ -68,12 +68,12 @@ fn mark_sentences(text: &str) -> String {
     let Ok(board) = lines_within_limits(text).and_then(read_lines) else { return text.into() };
     let mut lines = clean::lines(text);
     let settings = Settings::read(&mut lines);
-    let end = Cluster::read(&mut lines, &settings).map_or(0, |cluster| cluster.logs.start);
+    let end = WrittenCluster::read(&mut lines, &settings).map_or(0, |cluster| cluster.logs.start);
 
     let names = board.names();
     let mut marked = String::from(text);
     for line in &lines[..end] {
-        if matches!(line.kind, Kind::Change | Kind::Doubtful(_)) || steps::is_step(&line.words, &names) {
+        if matches!(line.kind, LineKind::Change | LineKind::Doubtful(_)) || steps::is_step(&line.words, &names) {
             break;
         }
         if let Some(unread) = board.unread.iter().find(|unread| unread.line == line.number) {
@@ -141,13 +141,13 @@ fn rewrite(text: &str, raw: &mut [String]) -> Option<()> {
     let mut has_steps = false;
     for line in &mut lines {
         let is_note = match line.kind {
-            Kind::Members | Kind::Log | Kind::SentenceWithLogs => false,
-            Kind::Size => line.number != last_log,
-            Kind::Change | Kind::Doubtful(_) => true,
-            Kind::Open if line.number < last_log => steps::is_step(&line.words, &names),
-            Kind::Open if line.written.is_empty() || line.is_question() || story::is_heading(line) => false,
-            Kind::Open if !has_steps && servers::add_facts(&line.words, &names, &mut servers) => false,
-            Kind::Open => {
+            LineKind::Members | LineKind::Log | LineKind::SentenceWithLogs => false,
+            LineKind::Size => line.number != last_log,
+            LineKind::Change | LineKind::Doubtful(_) => true,
+            LineKind::Open if line.number < last_log => steps::is_step(&line.words, &names),
+            LineKind::Open if line.written.is_empty() || line.is_question() || story::is_heading(line) => false,
+            LineKind::Open if !has_steps && servers::add_facts(&line.words, &names, &mut servers) => false,
+            LineKind::Open => {
                 quote_command(line, &names, raw);
                 let is_step = was_step(line, &names);
                 has_steps |= is_step;
@@ -196,7 +196,7 @@ fn keep_strangers(lines: &mut [Plain], raw: &mut [String]) -> Option<()> {
     Layout::read(&mut judged).ok()?;
 
     for (line, judged) in lines.iter_mut().zip(judged) {
-        if let Kind::Doubtful(doubt) = judged.kind
+        if let LineKind::Doubtful(doubt) = judged.kind
             && let Some(nearest) = doubt.nearest
             && Row::read(&nearest, Habits::default()).is_some_and(|row| row.facts.status.is_some())
         {

@@ -11,7 +11,7 @@ use raftarium_core::{
 
 use super::arrows::Arrow;
 use super::effects::{Effect, Report};
-use super::{Refusal, Stage, Waiting};
+use super::{ManualWorld, Refusal, Waiting};
 use crate::model::address::position;
 use crate::model::command::Command;
 use crate::model::reason::{because_named, section};
@@ -30,7 +30,7 @@ pub(super) struct Reach {
 }
 
 /// Elections.
-impl Stage {
+impl ManualWorld {
     pub(super) fn wins(
         &mut self,
         server: NodeId,
@@ -185,7 +185,7 @@ impl Stage {
 }
 
 /// Replication.
-impl Stage {
+impl ManualWorld {
     pub(super) fn appends(&mut self, server: NodeId, entries: u64, command: &str) -> Result<Report, Refusal> {
         (0..entries).try_for_each(|_| self.without_leftovers(|stage| stage.append(server, command)))?;
         Ok(Report::default())

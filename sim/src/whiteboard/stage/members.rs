@@ -9,12 +9,12 @@ use alloc::vec::Vec;
 use raftarium_core::{Change, NodeId, Transition};
 
 use super::effects::{Effect, Report};
-use super::{Refusal, Stage};
+use super::{ManualWorld, Refusal};
 use crate::model::address::position;
 use crate::model::command::Command;
 use crate::whiteboard::board::id_of;
 
-impl Stage {
+impl ManualWorld {
     /// Returns the voters as a server knows them. A new server knows none until it gets the log.
     pub(crate) fn members(&self, server: NodeId) -> Vec<NodeId> {
         match self.world.node(server) {

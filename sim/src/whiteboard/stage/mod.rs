@@ -54,7 +54,7 @@ const COMMANDS_MAX: usize = 100_000;
 pub(super) type Refusal = String;
 
 #[derive(Clone)]
-pub(super) struct Stage {
+pub(super) struct ManualWorld {
     world: World,
     names: Names,
     commands: Vec<Timed>,
@@ -78,7 +78,7 @@ pub(super) struct Waiting {
     pub(super) is_delayed: bool,
 }
 
-impl Stage {
+impl ManualWorld {
     pub(super) const fn world(&self) -> &World {
         &self.world
     }

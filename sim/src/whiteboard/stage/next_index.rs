@@ -11,11 +11,11 @@ use alloc::vec::Vec;
 
 use raftarium_core::{LogIndex, Mistake, NodeId, ProgressState};
 
-use super::{Refusal, Stage};
+use super::{ManualWorld, Refusal};
 use crate::model::address::position;
 use crate::model::command::{Command, PacketAct};
 
-impl Stage {
+impl ManualWorld {
     /// Lets the leader go back to the entries that it has sent to a follower in vain, if the follower wouldn't make it.
     pub(super) fn return_to_next_index(&mut self, leader: NodeId, follower: NodeId) -> Result<(), Refusal> {
         if !self.would_overlook_lost_entries(leader, follower) {

@@ -6,10 +6,10 @@ use alloc::vec::Vec;
 use raftarium_core::NodeId;
 
 use super::effects::{Effect, Report};
-use super::{Refusal, Stage};
+use super::{ManualWorld, Refusal};
 use crate::model::command::Command;
 
-impl Stage {
+impl ManualWorld {
     pub(crate) const fn is_partitioned(&self) -> bool {
         !self.groups.is_empty()
     }

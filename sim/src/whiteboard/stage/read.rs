@@ -11,7 +11,7 @@ use raftarium_core::{Body, LogIndex, Node, NodeId};
 use super::arrows::Arrow;
 use super::effects::{Effect, Reading, Report, Value};
 use super::small::{CLIENT, UNNAMED_KEY, assignment};
-use super::{Refusal, Stage, Waiting};
+use super::{ManualWorld, Refusal, Waiting};
 use crate::model::address::{Address, position};
 use crate::model::command::{Command, PacketAct};
 use crate::model::key::KeyOutput;
@@ -20,7 +20,7 @@ use crate::model::request::{Answer, RequestStatus};
 use crate::outlook::log::majority;
 use crate::whiteboard::read::{COMMAND_MAX, is_in_word, is_no_op};
 
-impl Stage {
+impl ManualWorld {
     pub(super) fn reads(&mut self, server: NodeId, key: &str) -> Result<Report, Refusal> {
         let node = self.running(server)?;
         let leader = if node.is_leader() { Some(server) } else { node.leader() };

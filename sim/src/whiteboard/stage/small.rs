@@ -8,7 +8,7 @@ use raftarium_core::{EntryId, HardState, LogIndex, NodeId};
 
 use super::arrows::Arrow;
 use super::effects::{Effect, Report};
-use super::{HEARTBEAT, Refusal, Stage, Waiting};
+use super::{HEARTBEAT, ManualWorld, Refusal, Waiting};
 use crate::explanations::figure;
 use crate::model::address::{Address, ClientId, position};
 use crate::model::command::{Command, PacketAct};
@@ -57,7 +57,7 @@ impl Knowledge {
     }
 }
 
-impl Stage {
+impl ManualWorld {
     pub(super) fn proposes(&mut self, server: NodeId, command: &str) -> Result<Report, Refusal> {
         let last_old = self.waiting().iter().map(|waiting| waiting.id).max();
         self.append(server, command)?;

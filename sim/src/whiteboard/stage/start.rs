@@ -13,7 +13,7 @@ use raftarium_core::{EntryId, LogIndex, Mistakes, NodeId, Persistent, Settings, 
 use super::labels::Labels;
 use super::large::Reach;
 use super::small::write;
-use super::{ELECTION_TIMEOUT, HEARTBEAT, PAUSE, Refusal, Stage, words};
+use super::{ELECTION_TIMEOUT, HEARTBEAT, ManualWorld, PAUSE, Refusal, words};
 use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
 use crate::model::host::HostSettings;
@@ -44,7 +44,7 @@ struct Start<'a> {
     played: Vec<Reign>,
 }
 
-impl Stage {
+impl ManualWorld {
     pub(crate) fn start(board: &Board, origin: &Origin) -> Result<Self, Refusal> {
         let start = Start::of(board, origin).ok_or("No run is known in which these servers lead.")?;
 
@@ -179,7 +179,7 @@ impl<'a> Start<'a> {
     }
 
     /// Plays the term of a leader.
-    fn play(&self, stage: &mut Stage, reign: &Reign) -> Result<(), Refusal> {
+    fn play(&self, stage: &mut ManualWorld, reign: &Reign) -> Result<(), Refusal> {
         let (leader, term) = (id_of(reign.leader), term_of(reign));
         let voters = Vec::from_iter(reign.voters.iter().copied().map(id_of));
         stage.wins(leader, Some(term), Some(&voters))?;
@@ -242,7 +242,7 @@ fn last_reign(board: &Board, past: &Past, leader: &Leader) -> Option<Reign> {
 }
 
 /// Sends each follower its part of the log. The leader hears acknowledgements only up to `heard`.
-fn send(stage: &mut Stage, leader: NodeId, mut sends: Vec<Send>, heard: LogIndex) -> Result<(), Refusal> {
+fn send(stage: &mut ManualWorld, leader: NodeId, mut sends: Vec<Send>, heard: LogIndex) -> Result<(), Refusal> {
     sends.order_by_key(|send| send.through);
     for same in sends.chunk_by(|one, other| one.through == other.through) {
         let followers = Vec::from_iter(same.iter().map(|send| id_of(send.to)));

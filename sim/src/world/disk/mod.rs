@@ -48,7 +48,7 @@ pub(crate) struct Disk {
 /// An unfinished write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Write {
-    content: Content,
+    content: WriteContent,
     /// The trace record of the start of the write.
     cause: RecordId,
     /// The time at which the write reaches the cache.
@@ -61,7 +61,7 @@ struct Write {
 
 /// The content of a write. It takes effect completely or not at all.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Content {
+pub(crate) enum WriteContent {
     /// A write that the node asked for.
     Persist { id: PersistId, hard_state: Option<HardState>, snapshot: Option<Snapshot>, entries: Vec<Entry> },
     /// A snapshot of the server's own state machine.
@@ -147,12 +147,12 @@ impl Disk {
     }
 
     /// Returns the unfinished writes, oldest first.
-    pub(crate) fn unfinished(&self) -> impl Iterator<Item = &Content> {
+    pub(crate) fn unfinished(&self) -> impl Iterator<Item = &WriteContent> {
         self.writes.iter().map(|write| &write.content)
     }
 
     /// Begins a write.
-    pub(crate) fn begin(&mut self, queue: &mut Queue, now: Instant, content: Content, cause: RecordId) {
+    pub(crate) fn begin(&mut self, queue: &mut Queue, now: Instant, content: WriteContent, cause: RecordId) {
         let DiskSettings { write_min, write_max, sync_min, sync_max, stalled, .. } = self.settings;
         let written = self.times.duration(write_min, write_max);
         let synced = if sync_max.is_zero() { Duration::ZERO } else { self.times.duration(sync_min, sync_max) };
@@ -168,8 +168,8 @@ impl Disk {
     pub(crate) fn complete(&mut self) -> Option<(Finished, RecordId)> {
         let Write { content, cause, .. } = self.writes.pop_front()?;
         let finished = match &content {
-            Content::Persist { id, .. } => Finished::Persist(*id),
-            Content::Snapshot(snapshot) => Finished::Snapshot(snapshot.last.index),
+            WriteContent::Persist { id, .. } => Finished::Persist(*id),
+            WriteContent::Snapshot(snapshot) => Finished::Snapshot(snapshot.last.index),
         };
         let record = Record::from(content);
         self.journal.write(&record);
@@ -254,14 +254,14 @@ impl Disk {
     }
 
     /// Begins a write of a recorded server. Only [`replay_done`](Self::replay_done) ends it.
-    pub(crate) fn replay_write(&mut self, now: Instant, content: Content, cause: RecordId) {
+    pub(crate) fn replay_write(&mut self, now: Instant, content: WriteContent, cause: RecordId) {
         self.writes.push_back(Write { content, cause, written_at: now, takes: Duration::ZERO, key: None });
     }
 
     /// Finishes the oldest write of a recorded server, if it is `last` or an earlier one. Returns it with the trace record
     /// of its start.
     pub(crate) fn replay_done(&mut self, last: PersistId) -> Option<(PersistId, RecordId)> {
-        let Content::Persist { id, .. } = self.writes.front()?.content else { return None };
+        let WriteContent::Persist { id, .. } = self.writes.front()?.content else { return None };
         if id > last {
             return None;
         }
@@ -336,8 +336,8 @@ impl Disk {
     /// Estimates the size of a copy in bytes, without the parts that it shares with the original.
     pub(crate) fn copy_bytes(&self) -> usize {
         let entries = |write: &Write| match &write.content {
-            Content::Persist { entries, .. } => entries.len(),
-            Content::Snapshot(_) => 0,
+            WriteContent::Persist { entries, .. } => entries.len(),
+            WriteContent::Snapshot(_) => 0,
         };
         let written = self.image.durable.entries.len() + self.writes.iter().map(entries).sum::<usize>();
         self.journal.copy_bytes() + written * size_of::<Entry>() + self.writes.len() * size_of::<Write>()
@@ -373,11 +373,13 @@ impl Disk {
     }
 }
 
-impl From<Content> for Record {
-    fn from(content: Content) -> Self {
+impl From<WriteContent> for Record {
+    fn from(content: WriteContent) -> Self {
         match content {
-            Content::Persist { id: _, hard_state, snapshot, entries } => Self { hard_state, snapshot, entries },
-            Content::Snapshot(snapshot) => Self { hard_state: None, snapshot: Some(snapshot), entries: Vec::new() },
+            WriteContent::Persist { id: _, hard_state, snapshot, entries } => Self { hard_state, snapshot, entries },
+            WriteContent::Snapshot(snapshot) => {
+                Self { hard_state: None, snapshot: Some(snapshot), entries: Vec::new() }
+            }
         }
     }
 }

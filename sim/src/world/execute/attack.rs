@@ -17,7 +17,7 @@ use crate::model::op::Op;
 use crate::model::packet::PacketId;
 use crate::model::trace::{RecordId, TraceEvent};
 use crate::world::World;
-use crate::world::packet::Content;
+use crate::world::packet::PacketContent;
 
 /// The value that an attacker writes.
 const FORGED: &str = "forged";
@@ -31,7 +31,7 @@ impl World {
         let packets = self.environment.network.packets().filter(|packet| packet.lost.is_none());
         let on_link = packets.filter(|packet| (packet.from, packet.to) == ends);
         let messages = on_link.filter_map(|packet| match &packet.content {
-            Content::Raft(message) => Some((packet.id, message)),
+            PacketContent::Raft(message) => Some((packet.id, message)),
             _ => None,
         });
         messages.filter(|(_, message)| fits(message)).last()

@@ -8,7 +8,7 @@ use raftarium_core::{Body, Instant, Message};
 use super::Network;
 use crate::model::packet::PacketId;
 use crate::model::setup::{CERTAIN_PPM, Setup};
-use crate::world::packet::{Content, Packet};
+use crate::world::packet::{Packet, PacketContent};
 use crate::world::queue::Queue;
 use crate::world::stream::{Concern, Stream};
 
@@ -38,12 +38,12 @@ impl Late {
     }
 
     /// Returns the delay of a copy of the next message, or `None` if the message is not copied.
-    pub(super) fn draw(&mut self, content: &Content) -> Option<Duration> {
+    pub(super) fn draw(&mut self, content: &PacketContent) -> Option<Duration> {
         if self.ppm == 0 {
             return None;
         }
         let often =
-            matches!(content, Content::Raft(Message { body: Body::AppendRequest(_) | Body::AppendReply(_), .. }));
+            matches!(content, PacketContent::Raft(Message { body: Body::AppendRequest(_) | Body::AppendReply(_), .. }));
         let ppm = if often { self.ppm } else { self.ppm.saturating_mul(RARE_TIMES).min(CERTAIN_PPM / 2) };
         if !self.chance.happens(ppm) {
             return None;

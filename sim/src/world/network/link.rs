@@ -9,7 +9,7 @@ use crate::model::link::{LinkSettings, Spread};
 use crate::model::packet::{PacketClass, PacketClasses};
 use crate::model::setup::{Setup, micros};
 use crate::model::trace::LossReason;
-use crate::world::packet::Content;
+use crate::world::packet::PacketContent;
 use crate::world::stream::{Concern, Stream};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -53,7 +53,7 @@ impl Link {
     }
 
     /// Returns the arrival time of a packet that is sent now, and the reason if the packet is lost.
-    pub(super) fn carry(&mut self, now: Instant, content: &Content) -> (Instant, Option<LossReason>) {
+    pub(super) fn carry(&mut self, now: Instant, content: &PacketContent) -> (Instant, Option<LossReason>) {
         let LinkSettings { latency_min, latency_max, spread, loss_ppm, overtaking_ppm, .. } = self.settings;
         let latency = match spread {
             Spread::Even => self.stream.duration(latency_min, latency_max),
@@ -103,7 +103,7 @@ impl Link {
     }
 
     /// Returns the time at which the line has sent the packet, and whether the queue is too full for it.
-    fn leaves(&mut self, now: Instant, content: &Content) -> (Instant, bool) {
+    fn leaves(&mut self, now: Instant, content: &PacketContent) -> (Instant, bool) {
         let Some(rate) = self.settings.bytes_per_second.map(NonZeroU64::get) else { return (now, false) };
         let bytes = content.bytes() + content.commands() * self.command_bytes;
         let waiting = u128::from(micros(self.free_at.since(now))) * u128::from(rate) / 1_000_000;

@@ -19,7 +19,7 @@ use crate::model::packet::{PacketClass, PacketId};
 use crate::model::request::RequestId;
 use crate::model::setup::Setup;
 use crate::model::trace::{LossReason, RecordId};
-use crate::world::packet::{Content, Packet};
+use crate::world::packet::{Packet, PacketContent};
 use crate::world::queue::{Due, Queue};
 use crate::world::view::{CutView, LinkView};
 use late::Late;
@@ -78,7 +78,7 @@ impl Network {
     }
 
     /// Returns the content of a packet that is under way.
-    pub(crate) fn content(&self, id: PacketId) -> Option<&Content> {
+    pub(crate) fn content(&self, id: PacketId) -> Option<&PacketContent> {
         self.packets.get(&id).map(|packet| &packet.content)
     }
 
@@ -92,8 +92,8 @@ impl Network {
         self.doubled.contains(&request)
     }
 
-    fn note_copy(&mut self, content: &Content) {
-        if let Content::Request { request, .. } = content {
+    fn note_copy(&mut self, content: &PacketContent) {
+        if let PacketContent::Request { request, .. } = content {
             self.doubled.insert(*request);
         }
     }
@@ -121,7 +121,7 @@ impl Network {
         now: Instant,
         from: Address,
         to: Address,
-        content: Content,
+        content: PacketContent,
         cause: RecordId,
     ) -> Sent {
         let link = self.link(from, to);
@@ -154,7 +154,7 @@ impl Network {
         queue: &mut Queue,
         now: Instant,
         (from, to): (Address, Address),
-        content: Content,
+        content: PacketContent,
         attack: Attack,
         cause: RecordId,
     ) {

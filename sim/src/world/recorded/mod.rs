@@ -26,7 +26,7 @@ use crate::model::trace::RecordId;
 use crate::world::World;
 use crate::world::playback::Player;
 use crate::world::queue::{Due, Key};
-use crate::world::server::recorded::Stage;
+use crate::world::server::recorded::ReplayedServer;
 pub(crate) use node::{Diverged, Watch, pass, poll};
 pub(crate) use open::Opened;
 pub use open::RecordingsError;
@@ -194,9 +194,14 @@ impl World {
         true
     }
 
-    fn on_stage<T>(&mut self, recorded: &mut Recorded, id: NodeId, act: impl FnOnce(&mut Stage<'_>) -> T) -> T {
+    fn on_stage<T>(
+        &mut self,
+        recorded: &mut Recorded,
+        id: NodeId,
+        act: impl FnOnce(&mut ReplayedServer<'_>) -> T,
+    ) -> T {
         let place = position(id);
-        act(&mut Stage {
+        act(&mut ReplayedServer {
             server: &mut self.servers[place],
             tape: &recorded.tapes[place],
             head: &mut recorded.heads[place],

@@ -13,7 +13,7 @@ use raftarium_core::sorted::Sorted;
 use raftarium_core::{Instant, NodeId};
 use raftarium_flight::{End, OpenError, Opening, Recording};
 
-use super::survey::{End as MessageEnd, Survey, origins};
+use super::survey::{MessageEnd, Survey, origins};
 use super::tape::{Fate, Part, Sending, Tape};
 use super::{Head, Recorded, clocks};
 use crate::model::address::position;

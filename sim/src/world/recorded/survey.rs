@@ -12,7 +12,7 @@ use crate::model::address::position;
 
 /// A message at one of its ends.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct End {
+pub(super) struct MessageEnd {
     /// The number of the part.
     pub(super) part: usize,
     /// By the clock of this server.
@@ -22,7 +22,7 @@ pub(super) struct End {
     fingerprint: u64,
 }
 
-impl End {
+impl MessageEnd {
     /// Returns the server at the other end.
     pub(super) const fn other(&self) -> NodeId {
         self.other
@@ -32,8 +32,8 @@ impl End {
 /// The messages of one server, in order.
 #[derive(Debug, Default)]
 pub(super) struct Survey {
-    pub(super) sent: Vec<End>,
-    pub(super) received: Vec<End>,
+    pub(super) sent: Vec<MessageEnd>,
+    pub(super) received: Vec<MessageEnd>,
     /// The highest id of any server that this one knows.
     pub(super) highest: u64,
     part: usize,
@@ -83,7 +83,7 @@ impl Watch for Survey {
         if let PastInput::Receive(message) = input {
             self.knows(Some(message.from));
             let (part, other, fingerprint) = (self.part, message.from, fingerprint(message));
-            self.received.push(End { part, at, other, fingerprint });
+            self.received.push(MessageEnd { part, at, other, fingerprint });
         }
     }
 
@@ -92,7 +92,7 @@ impl Watch for Survey {
     fn sends(&mut self, message: Message) {
         self.knows(Some(message.to));
         let (part, at, other, fingerprint) = (self.part, self.now, message.to, fingerprint(&message));
-        self.sent.push(End { part, at, other, fingerprint });
+        self.sent.push(MessageEnd { part, at, other, fingerprint });
     }
 
     fn handles(&mut self, output: Output<'_>) {
@@ -108,8 +108,8 @@ impl Watch for Survey {
 
 /// Returns the messages that arrived, with the positions of their senders and receivers, and both ends. If several messages
 /// are the same, the first that arrived is paired with the first that was sent. It can't have been sent earlier.
-pub(super) fn first_copies(surveys: &[Survey]) -> Vec<(usize, usize, End, End)> {
-    let mut open: BTreeMap<(usize, NodeId, u64), VecDeque<End>> = BTreeMap::new();
+pub(super) fn first_copies(surveys: &[Survey]) -> Vec<(usize, usize, MessageEnd, MessageEnd)> {
+    let mut open: BTreeMap<(usize, NodeId, u64), VecDeque<MessageEnd>> = BTreeMap::new();
     for (from, survey) in surveys.iter().enumerate() {
         for sent in &survey.sent {
             open.entry((from, sent.other, sent.fingerprint)).or_default().push_back(*sent);
@@ -128,7 +128,7 @@ pub(super) fn first_copies(surveys: &[Survey]) -> Vec<(usize, usize, End, End)> 
 
 /// Finds the origin of each received message, by server. `at` returns the time of a message at one of its ends. Several
 /// messages can be the same. Each that arrived is then taken for the last one that was sent before.
-pub(super) fn origins(surveys: &[Survey], at: impl Fn(NodeId, &End) -> i64) -> Vec<Vec<Option<Sending>>> {
+pub(super) fn origins(surveys: &[Survey], at: impl Fn(NodeId, &MessageEnd) -> i64) -> Vec<Vec<Option<Sending>>> {
     let mut open: BTreeMap<(NodeId, NodeId, u64), Vec<(i64, u32)>> = BTreeMap::new();
     let ids = || (1..).map(NodeId);
     for (from, survey) in ids().zip(surveys) {
@@ -137,7 +137,7 @@ pub(super) fn origins(surveys: &[Survey], at: impl Fn(NodeId, &End) -> i64) -> V
         }
     }
     let origins = ids().zip(surveys).map(|(to, survey)| {
-        let origin = |received: &End| {
+        let origin = |received: &MessageEnd| {
             let (from, before) = (received.other, at(to, received));
             let same = open.get_mut(&(from, to, received.fingerprint))?;
             while same.pop_if(|(sent, _)| *sent > before).is_some() {}

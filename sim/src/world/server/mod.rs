@@ -35,7 +35,7 @@ use crate::world::stream::Stream;
 use apply::Applying;
 use read::Reading;
 use turn::Turn;
-pub(crate) use waiting::Stage;
+pub(crate) use waiting::RequestPhase;
 use waiting::{Waiting, Who};
 
 /// A server, up or down.
@@ -200,7 +200,7 @@ impl Server {
     }
 
     /// Returns the stage of a request. `None` if its client does not wait for this server, or the server is down.
-    pub(crate) fn stage_of(&self, request: RequestId) -> Option<Stage> {
+    pub(crate) fn stage_of(&self, request: RequestId) -> Option<RequestPhase> {
         match &self.process {
             Process::Up(running) => running.machine.waiting.stage_of(request),
             Process::Down => None,

@@ -10,7 +10,7 @@ use crate::model::host::HostSettings;
 use crate::model::kv::Kv;
 use crate::model::paper::Votes;
 use crate::model::trace::{RecordId, TraceEvent};
-use crate::world::disk::{Content, Disk, Snapshot};
+use crate::world::disk::{Disk, Snapshot, WriteContent};
 use crate::world::environment::Environment;
 use crate::world::skip::SkippedBy;
 
@@ -198,7 +198,7 @@ fn begin_write(
         let (membership, keep_suffix) = (installed.membership.clone(), installed.keep_suffix);
         Snapshot { last: installed.last, membership, data, keep_suffix }
     });
-    let content = Content::Persist { id, hard_state, snapshot, entries: entries.to_vec() };
+    let content = WriteContent::Persist { id, hard_state, snapshot, entries: entries.to_vec() };
     disk.begin(&mut environment.queue, environment.now, content, cause);
 }
 
@@ -216,5 +216,5 @@ fn take_snapshot(
     checks.snapshot(node.id(), last, &data);
     let snapshot = Snapshot { last, membership, data, keep_suffix: true };
     let cause = environment.record(Some(cause), TraceEvent::SnapshotBegan { server: node.id(), through });
-    disk.begin(&mut environment.queue, environment.now, Content::Snapshot(snapshot), cause);
+    disk.begin(&mut environment.queue, environment.now, WriteContent::Snapshot(snapshot), cause);
 }

@@ -22,13 +22,13 @@ use crate::model::kv::Kv;
 use crate::model::packet::PacketId;
 use crate::model::trace::{RecordId, TraceEvent};
 use crate::world::clock::Clock;
-use crate::world::disk::{Content, Disk, Snapshot};
+use crate::world::disk::{Disk, Snapshot, WriteContent};
 use crate::world::environment::Environment;
-use crate::world::packet::{Content as PacketContent, Packet};
+use crate::world::packet::{Packet, PacketContent};
 use crate::world::recorded::{Diverged, Fate, Head, Part, Sending, Tape, Watch, pass, poll};
 
 /// A server and everything that its recording changes.
-pub(crate) struct Stage<'a> {
+pub(crate) struct ReplayedServer<'a> {
     pub(crate) server: &'a mut Server,
     pub(crate) tape: &'a Tape,
     pub(crate) head: &'a mut Head,
@@ -40,7 +40,7 @@ pub(crate) struct Stage<'a> {
 /// The time for which a packet stays visible if the recordings do not tell its fate.
 const VISIBLE: core::time::Duration = core::time::Duration::from_millis(1);
 
-impl Stage<'_> {
+impl ReplayedServer<'_> {
     /// Starts the server in the state at the start of `part`.
     pub(crate) fn begin(&mut self, part: &Part) {
         let (id, now) = (self.server.id, self.environment.now);
@@ -320,7 +320,7 @@ impl Watch for Witness<'_> {
                     self.machine.applied = self.machine.applied.max(it.last.index);
                     snapshot(it.last, it.membership.clone(), it.keep_suffix)
                 });
-                let content = Content::Persist { id, hard_state, snapshot, entries: entries.to_vec() };
+                let content = WriteContent::Persist { id, hard_state, snapshot, entries: entries.to_vec() };
                 self.disk.replay_write(self.environment.now, content, began);
             }
             Output::TakeSnapshot(through) => {

@@ -15,7 +15,7 @@ use crate::model::kv::Kv;
 use crate::model::request::{Answer, RequestId};
 use crate::model::trace::RecordId;
 use crate::world::environment::Environment;
-use crate::world::packet::Content;
+use crate::world::packet::PacketContent;
 
 /// The accepted requests that a server has not answered.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -46,7 +46,7 @@ pub(crate) type Who = (ClientId, RequestId, u32);
 
 /// The stage of a request that a server has accepted and not answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub(crate) enum RequestPhase {
     /// The request is in the log.
     Appended(EntryId),
     /// The request is on its way to the leader, or the leader's reply is missing.
@@ -79,12 +79,12 @@ impl Waiting {
     }
 
     /// Returns the stage of a request. `None` if its client does not wait for this server.
-    pub(crate) fn stage_of(&self, request: RequestId) -> Option<Stage> {
+    pub(crate) fn stage_of(&self, request: RequestId) -> Option<RequestPhase> {
         let is_it = |open: &Open| open.who.1 == request;
         let appended = self.appended.iter().find(|(_, open)| is_it(open));
-        let place = appended.map(|(&(index, term), _)| Stage::Appended(EntryId::new(index, term)));
-        let forwarded = || self.forwarded.values().any(is_it).then_some(Stage::Forwarded);
-        let reading = || self.reads.values().any(|(open, _)| is_it(open)).then_some(Stage::Reading);
+        let place = appended.map(|(&(index, term), _)| RequestPhase::Appended(EntryId::new(index, term)));
+        let forwarded = || self.forwarded.values().any(is_it).then_some(RequestPhase::Forwarded);
+        let reading = || self.reads.values().any(|(open, _)| is_it(open)).then_some(RequestPhase::Reading);
         place.or_else(forwarded).or_else(reading)
     }
 

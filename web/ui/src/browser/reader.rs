@@ -45,7 +45,7 @@ impl Task {
 
 /// A task as the worker gets it.
 #[derive(Serialize)]
-struct Message {
+struct ReaderMessage {
     module: Module,
     #[serde(with = "serde_wasm_bindgen::preserve")]
     files: Array,
@@ -118,7 +118,7 @@ fn spawn(task: &Task) -> Result<Worker, JsValue> {
     let options = WorkerOptions::new();
     options.set_type(WorkerType::Module);
     let worker = Worker::new_with_options(&script, &options)?;
-    let message = Message { module: task.module, files: task.files.iter().collect(), test: task.test };
+    let message = ReaderMessage { module: task.module, files: task.files.iter().collect(), test: task.test };
     worker.post_message(&serde_wasm_bindgen::to_value(&message)?)?;
     Ok(worker)
 }

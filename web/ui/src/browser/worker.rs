@@ -27,7 +27,7 @@ onmessage = async ({ data }) => {
 
 /// What a new worker needs.
 #[derive(Serialize)]
-struct Message<'a> {
+struct WorkerStart<'a> {
     task: &'a str,
     script: String,
     #[serde(with = "serde_wasm_bindgen::preserve")]
@@ -62,7 +62,7 @@ impl Calculation {
         // Trunk gives the script a new name with each version, and lists it in the page.
         let script = document().query_selector("link[rel=modulepreload]")?.ok_or(JsValue::NULL)?;
         let script = script.unchecked_into::<HtmlLinkElement>().href();
-        let message = Message { task, script, program: wasm_bindgen::module() };
+        let message = WorkerStart { task, script, program: wasm_bindgen::module() };
         worker.post_message(&serde_wasm_bindgen::to_value(&message)?)?;
         Ok(Self { worker, _hear: hear })
     }

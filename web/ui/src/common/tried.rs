@@ -14,7 +14,7 @@ use raftarium_sim::{Setup, World};
 use yew::prelude::*;
 
 use crate::browser::black_box;
-use crate::facts::chronicle::{Chronicle, Verdict};
+use crate::facts::chronicle::{Chronicle, WriteFate};
 use crate::state::{State, latest};
 
 /// The pause before the first slice, in milliseconds. The browser draws the change in it.
@@ -60,9 +60,9 @@ enum Question {
 }
 
 #[derive(Clone)]
-enum Answer {
+enum TriedAnswer {
     Margin(Rc<Margin>),
-    Loss(Verdict),
+    Loss(WriteFate),
 }
 
 /// A question in its circumstances.
@@ -77,7 +77,7 @@ struct Tried {
     case: Case,
     /// The commit index at which the answer was tried. `None` if the answer doesn't depend on the logs.
     progress: Option<LogIndex>,
-    answer: Answer,
+    answer: TriedAnswer,
 }
 
 impl Question {
@@ -103,31 +103,31 @@ impl Question {
         move || advance().map(|answer| Tried { case: case.clone(), progress, answer })
     }
 
-    fn begin(self, world: &World) -> Box<dyn FnMut() -> Option<Answer>> {
+    fn begin(self, world: &World) -> Box<dyn FnMut() -> Option<TriedAnswer>> {
         match self {
             Self::Margin => {
                 let mut search = Search::new(world);
-                Box::new(move || Some(Answer::Margin(Rc::new(search.advance()?))))
+                Box::new(move || Some(TriedAnswer::Margin(Rc::new(search.advance()?))))
             }
             Self::Loss(server) => {
                 let mut attempt = Attempt::without(Rc::new(world.clone()), vec![server]);
-                Box::new(move || verdict(&mut attempt).map(Answer::Loss))
+                Box::new(move || verdict(&mut attempt).map(TriedAnswer::Loss))
             }
         }
     }
 }
 
 /// Does a piece of an attempt. Returns its result with the gravest cause, when it is known.
-fn verdict(attempt: &mut Attempt) -> Option<Verdict> {
+fn verdict(attempt: &mut Attempt) -> Option<WriteFate> {
     let outcome = attempt.advance()?;
     let has_failed = matches!(outcome, Outcome::Stops | Outcome::Falters);
     let cause = has_failed.then(|| attempt.causes().into_iter().next()).flatten();
-    Some(Verdict { outcome, cause: cause.map(|cause| cause.words) })
+    Some(WriteFate { outcome, cause: cause.map(|cause| cause.words) })
 }
 
 /// Returns the answer for the latest state. The component must be drawn again whenever the view changes.
 #[hook]
-fn use_answer(question: Question) -> Option<Answer> {
+fn use_answer(question: Question) -> Option<TriedAnswer> {
     let tried = use_state(|| None::<Tried>);
     let state = question.state();
     let case = question.case(&state);
@@ -153,13 +153,13 @@ fn use_answer(question: Question) -> Option<Answer> {
 /// Returns the losses that the cluster survives. `None` while they are tried.
 #[hook]
 pub(crate) fn use_margin() -> Option<Rc<Margin>> {
-    if let Some(Answer::Margin(margin)) = use_answer(Question::Margin) { Some(margin) } else { None }
+    if let Some(TriedAnswer::Margin(margin)) = use_answer(Question::Margin) { Some(margin) } else { None }
 }
 
 /// Returns the fate of writes without a server of the inspected cluster. `None` while it is tried.
 #[hook]
-pub(crate) fn use_loss(server: NodeId) -> Option<Verdict> {
-    if let Some(Answer::Loss(verdict)) = use_answer(Question::Loss(server)) { Some(verdict) } else { None }
+pub(crate) fn use_loss(server: NodeId) -> Option<WriteFate> {
+    if let Some(TriedAnswer::Loss(verdict)) = use_answer(Question::Loss(server)) { Some(verdict) } else { None }
 }
 
 /// Tries the stretches of the latest chronicle, and draws the component again after each result. Returns that
@@ -197,7 +197,7 @@ pub(crate) fn try_stretch(state: &State) -> Option<impl FnMut() -> bool + use<>>
     let mut attempt = state.run.attempt_through(stretch.record(), stretch.leader.as_ref()?.server);
 
     Some(move || {
-        let unknown = Verdict { outcome: Outcome::Unknown, cause: None };
+        let unknown = WriteFate { outcome: Outcome::Unknown, cause: None };
         attempt.as_mut().map_or(Some(unknown), verdict).map(|verdict| stretch.judge(verdict)).is_none()
     })
 }

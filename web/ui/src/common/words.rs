@@ -9,7 +9,7 @@ use raftarium_sim::gallery::markup::{Piece, pieces};
 use yew::prelude::*;
 
 use crate::common::glossary::DefinedTerm;
-use crate::state::{Entry, Pointed};
+use crate::state::{LogCell, Pointed};
 use crate::widgets::term;
 
 /// Chinese, Japanese and Korean characters begin here. These languages need no space around a name.
@@ -34,7 +34,7 @@ fn named(word: &str, view: &View) -> Option<Named> {
     word.split_once('=').filter(|(key, value)| !key.is_empty() && !value.is_empty())?;
     let found = view.servers.iter().find_map(|server| {
         let entry = server.log.iter().rev().find(|entry| entry.op.as_ref().is_some_and(|op| op.to_string() == word))?;
-        Some((entry.id.term, Pointed::Entry(Entry { server: server.id, index: entry.id.index })))
+        Some((entry.id.term, Pointed::Entry(LogCell { server: server.id, index: entry.id.index })))
     });
     // A write that no log has keeps its shape, so that the text doesn't move when it arrives.
     let (term, object) = found.unwrap_or((Term(0), Pointed::Nothing));

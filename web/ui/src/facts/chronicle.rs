@@ -42,12 +42,12 @@ pub(crate) struct Stretch {
     pub(crate) event: u64,
     pub(crate) from: Instant,
     pub(crate) leader: Option<Leader>,
-    verdict: Rc<OnceCell<Verdict>>,
+    verdict: Rc<OnceCell<WriteFate>>,
 }
 
 /// The fate of writes in copies of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Verdict {
+pub(crate) struct WriteFate {
     pub(crate) outcome: Outcome,
     /// The gravest fault, if writes don't go on.
     pub(crate) cause: Option<String>,
@@ -65,12 +65,12 @@ impl Stretch {
     }
 
     /// Tells whether the leader can commit. `None` until that is tried.
-    pub(crate) fn verdict(&self) -> Option<&Verdict> {
+    pub(crate) fn verdict(&self) -> Option<&WriteFate> {
         self.verdict.get()
     }
 
     /// Stores the verdict, unless there is one.
-    pub(crate) fn judge(&self, verdict: Verdict) {
+    pub(crate) fn judge(&self, verdict: WriteFate) {
         self.verdict.get_or_init(|| verdict);
     }
 }

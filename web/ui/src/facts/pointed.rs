@@ -3,7 +3,7 @@
 use raftarium_sim::PacketId;
 use raftarium_sim::core::{LogIndex, NodeId};
 
-use crate::facts::selection::Entry;
+use crate::facts::selection::LogCell;
 use crate::facts::side::Side;
 
 /// An object that the page draws in several places.
@@ -15,7 +15,7 @@ pub(crate) enum Pointed {
     Packet(PacketId),
     /// A message of the second cluster in a comparison. Each cluster numbers its own messages.
     OtherPacket(PacketId),
-    Entry(Entry),
+    Entry(LogCell),
 }
 
 impl Pointed {
@@ -42,7 +42,7 @@ impl Pointed {
             "entry" => {
                 let (server, index) = number.split_once('-')?;
                 let (server, index) = (NodeId(server.parse().ok()?), LogIndex(index.parse().ok()?));
-                Some(Self::Entry(Entry { server, index }))
+                Some(Self::Entry(LogCell { server, index }))
             }
             _ => None,
         }
@@ -55,7 +55,7 @@ impl Pointed {
             Self::Server(NodeId(id)) => vec![format!("server-{id}"), format!("row-{id}")],
             Self::Packet(PacketId(id)) => vec![format!("packet-{id}")],
             Self::OtherPacket(PacketId(id)) => vec![Side::B.id(&format!("packet-{id}"))],
-            Self::Entry(Entry { server, index }) => vec![format!("entry-{}-{index}", server.0)],
+            Self::Entry(LogCell { server, index }) => vec![format!("entry-{}-{index}", server.0)],
         }
     }
 }
@@ -66,7 +66,7 @@ mod tests {
 
     #[test]
     fn ids_lead_back_to_their_objects() {
-        let entry = Entry { server: NodeId(2), index: LogIndex(30) };
+        let entry = LogCell { server: NodeId(2), index: LogIndex(30) };
         let messages = [Pointed::Packet(PacketId(1_234)), Pointed::OtherPacket(PacketId(5))];
         for pointed in [Pointed::Server(NodeId(51)), Pointed::Entry(entry)].into_iter().chain(messages) {
             for id in pointed.ids() {

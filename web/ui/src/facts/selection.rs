@@ -12,12 +12,12 @@ pub(crate) enum Selection {
     Link(NodeId, NodeId),
     /// A copy from the time of the selection. The inspector still shows it after the message has arrived.
     Packet(PacketView),
-    Entry(Entry),
+    Entry(LogCell),
 }
 
 /// A cell of the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Entry {
+pub(crate) struct LogCell {
     pub(crate) server: NodeId,
     pub(crate) index: LogIndex,
 }

@@ -4,7 +4,7 @@ use raftarium_sim::core::{LogIndex, NodeId};
 use raftarium_sim::{ClientId, PacketId, View};
 
 use crate::facts::names;
-use crate::facts::selection::{Entry, Selection};
+use crate::facts::selection::{LogCell, Selection};
 
 /// An object on the page. Its element carries its mark, so that a click can be traced back to the object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub(crate) enum Subject {
     /// The server with the smaller number comes first.
     Link(NodeId, NodeId),
     Packet(PacketId),
-    Entry(Entry),
+    Entry(LogCell),
     Client(ClientId),
 }
 
@@ -56,7 +56,9 @@ impl Subject {
             ("server", [id]) => Some(Self::Server(NodeId(*id))),
             ("link", [a, b]) => Some(Self::link(NodeId(*a), NodeId(*b))),
             ("packet", [id]) => Some(Self::Packet(PacketId(*id))),
-            ("entry", [server, index]) => Some(Self::Entry(Entry { server: NodeId(*server), index: LogIndex(*index) })),
+            ("entry", [server, index]) => {
+                Some(Self::Entry(LogCell { server: NodeId(*server), index: LogIndex(*index) }))
+            }
             ("client", [id]) => Some(Self::Client(ClientId(u32::try_from(*id).ok()?))),
             _ => None,
         }
@@ -89,7 +91,7 @@ mod tests {
             Subject::Server(NodeId(3)),
             Subject::Link(NodeId(1), NodeId(12)),
             Subject::Packet(PacketId(4_711)),
-            Subject::Entry(Entry { server: NodeId(2), index: LogIndex(9) }),
+            Subject::Entry(LogCell { server: NodeId(2), index: LogIndex(9) }),
             Subject::Client(ClientId(2)),
         ];
         for subject in subjects {

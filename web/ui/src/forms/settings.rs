@@ -8,7 +8,7 @@ use raftarium_sim::{Command, View, World};
 
 use crate::forms::field::{DAY_US, Field, Filled, MS, shown};
 use crate::forms::presets::{PRESETS, Preset, preset};
-use crate::forms::table::{Place, table};
+use crate::forms::table::{SettingPlace, table};
 use crate::forms::{merged, those};
 
 pub(crate) const ABOUT: &str = "The new values take effect at once, except for leases.";
@@ -79,11 +79,11 @@ pub(crate) fn read(filled: &Filled<'_>, now: &Settings) -> Result<Settings, Stri
     let mut settings = now.clone();
     for (Field { id, .. }, place) in table(&mut settings) {
         match place {
-            Place::Flag(value) => *value = filled.is_on(&id),
-            Place::Time(value) => *value = filled.ms(&id)?,
-            Place::Count(value) => *value = filled.count(&id)?,
-            Place::Bytes(value) => *value = filled.bytes(&id)?,
-            Place::Limit(value) => *value = filled.limit(&id)?,
+            SettingPlace::Flag(value) => *value = filled.is_on(&id),
+            SettingPlace::Time(value) => *value = filled.ms(&id)?,
+            SettingPlace::Count(value) => *value = filled.count(&id)?,
+            SettingPlace::Bytes(value) => *value = filled.bytes(&id)?,
+            SettingPlace::Limit(value) => *value = filled.limit(&id)?,
         }
     }
     (settings.election_timeout_min, settings.election_timeout_max) = timeouts;

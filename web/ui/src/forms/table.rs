@@ -8,7 +8,7 @@ use raftarium_sim::core::Settings;
 use crate::forms::field::Field;
 
 /// The place of a value in the settings.
-pub(super) enum Place<'a> {
+pub(super) enum SettingPlace<'a> {
     Flag(&'a mut bool),
     Time(&'a mut Duration),
     Count(&'a mut u32),
@@ -17,12 +17,12 @@ pub(super) enum Place<'a> {
 }
 
 /// Returns the field of each setting, with the place of its value.
-pub(super) fn table(settings: &mut Settings) -> Vec<(Field, Place<'_>)> {
+pub(super) fn table(settings: &mut Settings) -> Vec<(Field, SettingPlace<'_>)> {
     macro_rules! rows {
         ($($kind:ident $name:ident, $($words:literal),*;)*) => {{
             // A new setting without a row doesn't compile.
             let Settings { $($name,)* seed: _, cluster: _, mistakes: _ } = settings;
-            vec![$(row(Place::$kind($name), stringify!($name), [$($words),*])),*]
+            vec![$(row(SettingPlace::$kind($name), stringify!($name), [$($words),*])),*]
         }};
     }
     // The heading above the field, its label, its unit and its help.
@@ -54,13 +54,17 @@ pub(super) fn table(settings: &mut Settings) -> Vec<(Field, Place<'_>)> {
     }
 }
 
-fn row<'a>(place: Place<'a>, id: &str, [heading, label, unit, help]: [&'static str; 4]) -> (Field, Place<'a>) {
+fn row<'a>(
+    place: SettingPlace<'a>,
+    id: &str,
+    [heading, label, unit, help]: [&'static str; 4],
+) -> (Field, SettingPlace<'a>) {
     let field = match &place {
-        Place::Flag(on) => Field::flag(id, label, **on),
-        Place::Time(time) => Field::ms(id, label, **time),
-        Place::Count(count) => Field::number(id, label, count.to_string(), unit),
-        Place::Bytes(bytes) => Field::number(id, label, bytes.to_string(), unit),
-        Place::Limit(limit) => Field::limit(id, label, **limit, unit),
+        SettingPlace::Flag(on) => Field::flag(id, label, **on),
+        SettingPlace::Time(time) => Field::ms(id, label, **time),
+        SettingPlace::Count(count) => Field::number(id, label, count.to_string(), unit),
+        SettingPlace::Bytes(bytes) => Field::number(id, label, bytes.to_string(), unit),
+        SettingPlace::Limit(limit) => Field::limit(id, label, **limit, unit),
     };
     (Field { heading: (!heading.is_empty()).then_some(heading), ..field.with_help(help) }, place)
 }

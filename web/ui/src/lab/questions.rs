@@ -3,7 +3,7 @@
 use raftarium_sim::why::{Asks, Question, Thing, questions};
 use raftarium_sim::{RequestId, View};
 
-use crate::state::{Entry, Subject};
+use crate::state::{LogCell, Subject};
 
 /// Returns a question about an object on the page. `None` if the question fits no request of the client.
 pub(crate) fn question(view: &View, asks: Asks, subject: Subject) -> Option<Question> {
@@ -17,7 +17,7 @@ pub(crate) fn question(view: &View, asks: Asks, subject: Subject) -> Option<Ques
             if questions(view, there).is_empty() { Thing::Link { from: b, to: a } } else { there }
         }
         Subject::Packet(id) => Thing::Packet(id),
-        Subject::Entry(Entry { server, index }) => Thing::Entry { server, index },
+        Subject::Entry(LogCell { server, index }) => Thing::Entry { server, index },
         Subject::Client(id) => {
             let its = view.requests.iter().rev().filter(|request| request.client == id);
             let mut its = its.map(|request| Thing::Request(request.id));
@@ -67,7 +67,7 @@ mod tests {
         assert!(!fits(&view, Asks::Blocked, Subject::link(to, NodeId(3))));
         assert_eq!(about(Asks::Unanswered, Subject::Client(ClientId(1))), Some(Thing::Request(RequestId(0))));
         assert_eq!(about(Asks::Unanswered, Subject::Client(ClientId(2))), None, "the client has sent no requests");
-        let entry = |index| Subject::Entry(Entry { server: to, index: LogIndex(index) });
+        let entry = |index| Subject::Entry(LogCell { server: to, index: LogIndex(index) });
         assert!(fits(&view, Asks::Gone, entry(9)) && !fits(&view, Asks::Gone, entry(1)));
     }
 

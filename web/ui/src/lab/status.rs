@@ -10,7 +10,7 @@ use crate::common::tried::use_margin;
 use crate::lab::margin;
 use crate::lab::time_link::time_link;
 use crate::lab::tools::operate::calculate::Calculate;
-use crate::lab::tools::operate::task::Kind;
+use crate::lab::tools::operate::task::CalculationKind;
 use crate::state::panels::Tool;
 use crate::state::{Dispatch, PanelAction, on, use_dispatch};
 use crate::widgets::count;
@@ -117,7 +117,7 @@ fn Details(props: &DetailsProps) -> Html {
                     key={props.run}
                     name="Find the causes"
                     says="Which events led to a broken rule, or to a time without a leader? The search takes up to half a minute."
-                    kind={Kind::Hindsight}
+                    kind={CalculationKind::Hindsight}
                 />
             </div>
             <h2>{ "Safety rules" }</h2>

@@ -10,7 +10,7 @@ use raftarium_sim::core::Instant;
 
 use crate::picture::ring::brush::{Brush, CLEAR, Ink, Pose};
 use crate::picture::ring::canvas::{Props, RENDERED};
-use crate::picture::ring::paint::{Palette, Picture, paint};
+use crate::picture::ring::paint::{Palette, RingDrawing, paint};
 use crate::widgets::geometry::{Point, px};
 
 /// Returns the canvas that was last rendered, at the moment `now`.
@@ -18,7 +18,7 @@ pub(super) fn of_last_canvas(now: Instant) -> String {
     let Props { ring, view, messages, longest, moments } = &RENDERED.take().expect("the page has a canvas");
     let palette = Palette::of_classes();
     let sketch = Sketch::default();
-    paint(&sketch, &palette, &Picture { ring, view, now, messages, longest: *longest, moments });
+    paint(&sketch, &palette, &RingDrawing { ring, view, now, messages, longest: *longest, moments });
 
     let (width, height) = (px(ring.plan.size.width), px(ring.plan.size.height));
     let figures = sketch.figures.take();

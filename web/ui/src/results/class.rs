@@ -7,7 +7,7 @@
 //! teacher is told about both cases.
 
 use super::Sent;
-use super::search::{Content, Found, search};
+use super::search::{Found, LinkContent, search};
 use crate::mails::{self, Section};
 
 /// The line before a file is `[File: name]`.
@@ -93,9 +93,9 @@ impl Class {
         let mut found = search(&section.text);
 
         // Signatures have links, too. But if the end of a mail is unknown, a link may have been pasted after the mail.
-        let has_result = found.iter().any(|found| !matches!(found.content, Content::OtherLink));
+        let has_result = found.iter().any(|found| !matches!(found.content, LinkContent::OtherLink));
         if is_mail && (section.has_end || source.file.is_some() || !has_result) {
-            found.retain(|found| !matches!(found.content, Content::OtherLink));
+            found.retain(|found| !matches!(found.content, LinkContent::OtherLink));
         }
         if found.is_empty() {
             self.report(source, section, 1, Reason::NoResult);
@@ -104,12 +104,12 @@ impl Class {
         let mut seen = Vec::new();
         for Found { line, content } in found {
             match content {
-                Content::OtherLink => self.report(source, section, line, Reason::OtherLink),
-                Content::Damaged => self.report(source, section, line, Reason::Damaged),
-                Content::Result(sent) if sent.name.is_empty() => self.results.push(sent),
+                LinkContent::OtherLink => self.report(source, section, line, Reason::OtherLink),
+                LinkContent::Damaged => self.report(source, section, line, Reason::Damaged),
+                LinkContent::Result(sent) if sent.name.is_empty() => self.results.push(sent),
                 // A mail has its link once as text, and up to twice more as HTML.
-                Content::Result(sent) if is_mail && seen.contains(&sent) => {}
-                Content::Result(sent) => {
+                LinkContent::Result(sent) if is_mail && seen.contains(&sent) => {}
+                LinkContent::Result(sent) => {
                     seen.push(sent.clone());
                     if let Some(reason) = self.add(sent) {
                         self.report(source, section, line, reason);

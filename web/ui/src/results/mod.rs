@@ -26,7 +26,7 @@ pub(crate) struct Given {
 
 /// An answer in a result.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Answer {
+pub(crate) struct SentAnswer {
     /// The number of its part, from 1. `None` outside of lectures.
     pub(crate) part: Option<usize>,
     pub(crate) given: Given,
@@ -38,7 +38,7 @@ pub(crate) struct Sent {
     pub(crate) name: String,
     /// The title of the lecture. Empty outside of lectures.
     pub(crate) lecture: String,
-    pub(crate) answers: Vec<Answer>,
+    pub(crate) answers: Vec<SentAnswer>,
     /// The number of all questions, including the skipped ones. Results from before 0.1.4 don't have it.
     pub(crate) asked: Option<usize>,
 }
@@ -46,12 +46,12 @@ pub(crate) struct Sent {
 impl Sent {
     /// Returns a result without a name and without a lecture.
     pub(crate) fn of(answers: &[Given]) -> Self {
-        let answers = answers.iter().map(|given| Answer { part: None, given: given.clone() }).collect();
+        let answers = answers.iter().map(|given| SentAnswer { part: None, given: given.clone() }).collect();
         Self { answers, ..Self::default() }
     }
 
     /// Adds an answer in the order of the parts, unless its question has one.
-    pub(crate) fn add(&mut self, answer: Answer) {
+    pub(crate) fn add(&mut self, answer: SentAnswer) {
         if self.answer_to(&answer).is_none() {
             self.answers.insert(self.answers.partition_point(|other| other.part <= answer.part), answer);
         }
@@ -72,7 +72,7 @@ impl Sent {
 
     /// Whether this result has all answers of a namesake. A student's later link does, because first answers stay.
     pub(crate) fn includes(&self, other: &Self) -> bool {
-        let has = |answer: &Answer| {
+        let has = |answer: &SentAnswer| {
             let Given { answer: text, is_right, .. } = &answer.given;
             self.answer_to(answer).is_some_and(|own| own.answer == *text && own.is_right == *is_right)
         };
@@ -80,9 +80,9 @@ impl Sent {
     }
 
     /// Returns this result's answer to the question of `other`.
-    fn answer_to(&self, other: &Answer) -> Option<&Given> {
+    fn answer_to(&self, other: &SentAnswer) -> Option<&Given> {
         let is_same =
-            |own: &&Answer| own.part == other.part && is_same_question(&own.given.question, &other.given.question);
+            |own: &&SentAnswer| own.part == other.part && is_same_question(&own.given.question, &other.given.question);
         self.answers.iter().find(is_same).map(|own| &own.given)
     }
 
@@ -102,7 +102,7 @@ impl Sent {
 
     /// Returns JSON in one line.
     pub(crate) fn to_json(&self) -> String {
-        let one = |Answer { part, given }: &Answer| {
+        let one = |SentAnswer { part, given }: &SentAnswer| {
             let mut answer = json!({ "title": given.question, "answer": given.answer, "right": given.is_right });
             if let Some(part) = part {
                 answer["part"] = json!(part);
@@ -127,7 +127,7 @@ impl Sent {
         let given = |one: &Value| {
             let (question, answer) = (text(one, "title")?, text(one, "answer").unwrap_or_default());
             let part = one["part"].as_u64().and_then(|part| usize::try_from(part).ok());
-            Some(Answer { part, given: Given { question, answer, is_right: one.get("right")?.as_bool()? } })
+            Some(SentAnswer { part, given: Given { question, answer, is_right: one.get("right")?.as_bool()? } })
         };
         let answered = result.get("answers")?.as_array()?.iter().filter(|one| one.get("right") != Some(&Value::Null));
         Some(Self {

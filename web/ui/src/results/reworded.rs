@@ -20,14 +20,14 @@ mod tests {
     use std::fs;
 
     use super::*;
-    use crate::results::{Answer, Given, Sent};
+    use crate::results::{Given, Sent, SentAnswer};
 
     #[test]
     fn a_reworded_question_keeps_its_first_answer() {
         let given = |question: &str, is_right| Given { question: question.into(), answer: String::new(), is_right };
         let mut sent = Sent::of(&[given("Is x=2 safe for good?", false)]);
 
-        sent.add(Answer { part: None, given: given("Is x=2 safe?", true) });
+        sent.add(SentAnswer { part: None, given: given("Is x=2 safe?", true) });
 
         assert_eq!((sent.right(), sent.total()), (0, 1));
     }

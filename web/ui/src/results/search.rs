@@ -16,7 +16,7 @@ const FRAGMENTS: [&str; 2] = ["#result", "%23result"];
 /// The most ends that are tried for one link. Each line of a mail adds up to five, so this is enough for 40 lines.
 const ENDS_MAX: usize = 240;
 
-pub(super) enum Content {
+pub(super) enum LinkContent {
     Result(Sent),
     Damaged,
     OtherLink,
@@ -25,7 +25,7 @@ pub(super) enum Content {
 pub(super) struct Found {
     /// The line in which it begins, from 1.
     pub(super) line: usize,
-    pub(super) content: Content,
+    pub(super) content: LinkContent,
 }
 
 /// Returns the results and the other links of `text`, in order.
@@ -38,7 +38,7 @@ pub(super) fn search(text: &str) -> Vec<Found> {
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
         let mut contents = Vec::new();
         if is_json(line) {
-            contents.push(Sent::read(line).map_or(Content::Damaged, Content::Result));
+            contents.push(Sent::read(line).map_or(LinkContent::Damaged, LinkContent::Result));
         }
         for (column, _) in line.match_indices(['h', '#', '%']) {
             let start = line_start + column;
@@ -50,8 +50,8 @@ pub(super) fn search(text: &str) -> Vec<Found> {
         }
 
         // Beside a result, another address is its wrapper, or another column of a form.
-        if contents.iter().any(|content| !matches!(content, Content::OtherLink)) {
-            contents.retain(|content| !matches!(content, Content::OtherLink));
+        if contents.iter().any(|content| !matches!(content, LinkContent::OtherLink)) {
+            contents.retain(|content| !matches!(content, LinkContent::OtherLink));
         }
         found.extend(contents.into_iter().map(|content| Found { line: number, content }));
         line_start += line.len();
@@ -65,7 +65,7 @@ fn is_json(line: &str) -> bool {
 }
 
 struct Link {
-    content: Content,
+    content: LinkContent,
     /// The length of a complete result in bytes, or else 0.
     length: usize,
 }
@@ -78,7 +78,7 @@ fn read_link(text: &str) -> Link {
     let longest = &text[..ends.last().copied().unwrap_or(0)];
     let letters: String = longest.replace("<wbr>", "").chars().filter(char::is_ascii_alphabetic).collect();
     if !letters.contains(RESULT) {
-        return Link { content: Content::OtherLink, length: 0 };
+        return Link { content: LinkContent::OtherLink, length: 0 };
     }
 
     let is_result = Cell::new(false);
@@ -91,10 +91,10 @@ fn read_link(text: &str) -> Link {
             unpack(route.head.text()).ok_or(())
         });
         if let Ok(sent) = read {
-            return Link { content: Content::Result(sent), length };
+            return Link { content: LinkContent::Result(sent), length };
         }
     }
-    Link { content: if is_result.get() { Content::Damaged } else { Content::OtherLink }, length: 0 }
+    Link { content: if is_result.get() { LinkContent::Damaged } else { LinkContent::OtherLink }, length: 0 }
 }
 
 fn unpack(packed: &str) -> Option<Sent> {

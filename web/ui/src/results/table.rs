@@ -171,10 +171,10 @@ fn text_cell(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::results::Answer;
+    use crate::results::SentAnswer;
 
     fn sent(name: &str, lecture: &str, answers: &[(Option<usize>, &str, &str)]) -> Sent {
-        let answer = |&(part, question, answer): &(Option<usize>, &str, &str)| Answer {
+        let answer = |&(part, question, answer): &(Option<usize>, &str, &str)| SentAnswer {
             part,
             given: Given { question: question.into(), answer: answer.into(), is_right: answer == "Yes" },
         };

@@ -131,7 +131,7 @@ fn link_in(lecture: &str, name: &str, answers: &str) -> String {
     let mut sent = Sent { name: name.into(), lecture: lecture.into(), ..Sent::default() };
     for (part, letter) in (1..).zip(answers.chars()).filter(|(_, letter)| *letter != '-') {
         let given = Given { question: format!("Question {part}"), answer: letter.into(), is_right: letter == 'y' };
-        sent.add(Answer { part: (!lecture.is_empty()).then_some(part), given });
+        sent.add(SentAnswer { part: (!lecture.is_empty()).then_some(part), given });
     }
     sent.to_link().expect("a link")
 }

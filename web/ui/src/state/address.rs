@@ -168,7 +168,7 @@ pub(crate) struct Extras {
 
 /// The content of an address.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) enum Asked {
+pub(crate) enum AddressContent {
     Run(Box<Stored>, Extras),
     /// A lesson that comes with the page. It still has to be fetched.
     Lesson(Wanted),
@@ -197,13 +197,13 @@ const OF_SIMULATOR: [&str; 6] = ["seed", "servers", "run", "with", "at", "repeat
 /// # Errors
 ///
 /// The first invalid value, with the allowed ones.
-pub(crate) fn parse(text: &str) -> Result<Asked, AddressError> {
+pub(crate) fn parse(text: &str) -> Result<AddressContent, AddressError> {
     Route::read(text, open)
 }
 
-fn open(route: Route) -> Result<Asked, AddressError> {
+fn open(route: Route) -> Result<AddressContent, AddressError> {
     if let Some(page) = Page::from_route(&route) {
-        return page.map(Asked::Page);
+        return page.map(AddressContent::Page);
     }
     let shelves = [Shelf::Lessons, Shelf::Scenarios, Shelf::Mistakes, Shelf::Attacks, Shelf::Questions];
     if let Some(shelf) = shelves.into_iter().find(|shelf| shelf.one() == route.head.name) {
@@ -211,12 +211,12 @@ fn open(route: Route) -> Result<Asked, AddressError> {
     }
 
     match route.head.name.as_str() {
-        TOUR => Ok(Asked::Lesson(Wanted { in_tour: TourLink::from_route(&route), ..Wanted::tour() })),
-        QUESTIONS => Ok(Asked::Questions),
-        LAB => Ok(Asked::Lab),
-        WHITEBOARD => Draft::from_route(&route).map(Asked::Whiteboard),
-        FROM_BUILD => Ok(Asked::FromBuild(route.head.text().to_owned())),
-        RESULT => Ok(Asked::Result(route.start())),
+        TOUR => Ok(AddressContent::Lesson(Wanted { in_tour: TourLink::from_route(&route), ..Wanted::tour() })),
+        QUESTIONS => Ok(AddressContent::Questions),
+        LAB => Ok(AddressContent::Lab),
+        WHITEBOARD => Draft::from_route(&route).map(AddressContent::Whiteboard),
+        FROM_BUILD => Ok(AddressContent::FromBuild(route.head.text().to_owned())),
+        RESULT => Ok(AddressContent::Result(route.start())),
         OWN => open_own(&route),
         lecture::NAMED => open_lecture(route),
         // The address bar has already sent every readable program to "Build".
@@ -226,7 +226,7 @@ fn open(route: Route) -> Result<Asked, AddressError> {
 }
 
 /// Reads the address of a lesson, a scenario, a mistake, an attack or a question that comes with the page.
-fn open_lesson(shelf: Shelf, route: &Route) -> Result<Asked, AddressError> {
+fn open_lesson(shelf: Shelf, route: &Route) -> Result<AddressContent, AddressError> {
     let name = route.head.text();
     if !is_name(name) {
         return Err(AddressError::Lesson { shelf, given: short(name) });
@@ -247,11 +247,11 @@ fn open_lesson(shelf: Shelf, route: &Route) -> Result<Asked, AddressError> {
     } else if let Some(at) = route.get("at") {
         wanted.at = Shared::from_link(&format!("#at={at}"))?.at;
     }
-    Ok(Asked::Lesson(wanted))
+    Ok(AddressContent::Lesson(wanted))
 }
 
 /// Reads the address of a lecture that comes with the page.
-fn open_lecture(route: Route) -> Result<Asked, AddressError> {
+fn open_lecture(route: Route) -> Result<AddressContent, AddressError> {
     let name = route.head.text();
     if !is_name(name) {
         let why = format!("“{}” is not a valid lecture. Use its file name.", short(name));
@@ -259,22 +259,22 @@ fn open_lecture(route: Route) -> Result<Asked, AddressError> {
     }
 
     let wanted = Wanted::new(Shelf::Lessons, name);
-    Ok(Asked::Lesson(Wanted { errand: Some(FetchPurpose::Lecture(Box::new(route))), ..wanted }))
+    Ok(AddressContent::Lesson(Wanted { errand: Some(FetchPurpose::Lecture(Box::new(route))), ..wanted }))
 }
 
 /// Reads an address that contains a whole lesson or lecture.
-fn open_own(route: &Route) -> Result<Asked, AddressError> {
+fn open_own(route: &Route) -> Result<AddressContent, AddressError> {
     let file = share::text::from_link(route.head.text())?;
     if lecture::is_lecture(&file) {
-        return Bookmark::read(&file, route).map(Asked::Lecture).map_err(AddressError::Lecture);
+        return Bookmark::read(&file, route).map(AddressContent::Lecture).map_err(AddressError::Lecture);
     }
 
     let beat = route.get("beat").map_or(Ok(0), parse_beat)?;
-    Ok(Asked::Lesson(Wanted { own: Some(file.into()), beat, ..Wanted::new(Shelf::Lessons, "") }))
+    Ok(AddressContent::Lesson(Wanted { own: Some(file.into()), beat, ..Wanted::new(Shelf::Lessons, "") }))
 }
 
 /// Reads the address of a run. Its parameters can have any order, so its head is one of them.
-fn open_run(route: &Route) -> Result<Asked, AddressError> {
+fn open_run(route: &Route) -> Result<AddressContent, AddressError> {
     let mut viewpoint = Viewpoint::default();
     let mut of_run = Vec::new();
 
@@ -298,7 +298,7 @@ fn open_run(route: &Route) -> Result<Asked, AddressError> {
 
     let schedule = repeat.map_or(Ok(Vec::new()), |repeat| schedule::read(repeat.text(), run));
     let schedule = schedule.map_err(|given| AddressError::Repeat { given: short(&given) })?;
-    Ok(Asked::Run(Box::new(stored), Extras { schedule, viewpoint }))
+    Ok(AddressContent::Run(Box::new(stored), Extras { schedule, viewpoint }))
 }
 
 /// Whether a text can be the name of a file that comes with the page.
@@ -398,17 +398,17 @@ mod tests {
 
     fn run(text: &str) -> Shared {
         match parse(text) {
-            Ok(Asked::Run(stored, _)) => stored.shared,
+            Ok(AddressContent::Run(stored, _)) => stored.shared,
             other => panic!("{text}: {other:?}"),
         }
     }
 
     #[test]
     fn an_address_names_a_lesson_by_its_file_or_number() {
-        let lesson = |shelf, name, at| Ok(Asked::Lesson(Wanted { at, ..Wanted::new(shelf, name) }));
+        let lesson = |shelf, name, at| Ok(AddressContent::Lesson(Wanted { at, ..Wanted::new(shelf, name) }));
         for shelf in [Shelf::Lessons, Shelf::Scenarios] {
             let wanted = Wanted { beat: 4, ..Wanted::new(shelf, "6") };
-            assert_eq!(parse(&format!("#{}=6&beat=5", shelf.one())), Ok(Asked::Lesson(wanted)));
+            assert_eq!(parse(&format!("#{}=6&beat=5", shelf.one())), Ok(AddressContent::Lesson(wanted)));
         }
         assert_eq!(parse("#lesson=6&beat=0"), Err(AddressError::Beat { given: "0".into() }));
         assert_eq!(parse("#scenario=07-fast-backup"), lesson(Shelf::Scenarios, "07-fast-backup", None));
@@ -445,7 +445,7 @@ mod tests {
     #[test]
     fn an_unknown_parameter_breaks_no_link() {
         assert_eq!(parse("#lesson=4&new=1&beat=3&other"), parse("#lesson=4&beat=3"));
-        assert_eq!(parse("#learn?new=1"), Ok(Asked::Page(Page::Map)));
+        assert_eq!(parse("#learn?new=1"), Ok(AddressContent::Page(Page::Map)));
         assert_eq!(run("#seed=7&new=1&servers=3"), run("#seed=7&servers=3"));
     }
 

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use crate::facts::jump::Jump;
-use crate::state::address::{self, Asked};
+use crate::state::address::{self, AddressContent};
 use crate::state::{Panels, Playback, Speed, Table};
 
 /// The stored words for the tabs. Earlier versions could store several of them, and then the first one counts.
@@ -31,7 +31,7 @@ pub(crate) struct Settings {
 pub(crate) struct Offer {
     /// A short description.
     pub(crate) words: String,
-    pub(crate) asked: Asked,
+    pub(crate) asked: AddressContent,
 }
 
 impl Settings {
@@ -76,16 +76,16 @@ impl Offer {
     pub(crate) fn read(link: &str) -> Option<Self> {
         let asked = address::parse(link).ok()?;
         let words = match &asked {
-            Asked::Run(..)
-            | Asked::Page(_)
-            | Asked::Result(_)
-            | Asked::FromBuild(_)
-            | Asked::Lab
-            | Asked::Questions => return None,
-            Asked::Whiteboard(_) => "the whiteboard".to_owned(),
-            Asked::Lecture(bookmark) => bookmark.seat.lecture().heading().to_owned(),
-            Asked::Lesson(wanted) if wanted.errand.is_some() => format!("the lecture {}", wanted.name),
-            Asked::Lesson(wanted) => format!("the {} {}", wanted.shelf.one(), wanted.name),
+            AddressContent::Run(..)
+            | AddressContent::Page(_)
+            | AddressContent::Result(_)
+            | AddressContent::FromBuild(_)
+            | AddressContent::Lab
+            | AddressContent::Questions => return None,
+            AddressContent::Whiteboard(_) => "the whiteboard".to_owned(),
+            AddressContent::Lecture(bookmark) => bookmark.seat.lecture().heading().to_owned(),
+            AddressContent::Lesson(wanted) if wanted.errand.is_some() => format!("the lecture {}", wanted.name),
+            AddressContent::Lesson(wanted) => format!("the {} {}", wanted.shelf.one(), wanted.name),
         };
         Some(Self { words, asked })
     }

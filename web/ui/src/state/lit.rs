@@ -3,8 +3,8 @@
 use raftarium_sim::core::{Instant, LogIndex, NodeId};
 use raftarium_sim::{Address, PacketId, Record, TraceEvent, View};
 
-use crate::facts::diagram::Scene;
-use crate::state::{Entry, Pointed};
+use crate::facts::diagram::PeriodContents;
+use crate::state::{LogCell, Pointed};
 
 /// Returns the IDs of all highlighted elements: the element under the pointer, and all related ones. A message
 /// highlights its sender, its receiver and the entries that it delivered. An entry highlights its copies.
@@ -16,24 +16,22 @@ pub(crate) fn lit(pointed: Pointed, view: &View, records: &[Record], flight: u64
             let Some((sent, ends)) = sent(records, packet) else { return ids };
             ids.extend(ends.into_iter().filter_map(Address::server).map(|NodeId(id)| format!("row-{id}")));
             let until = Instant::from_micros(sent.as_micros().saturating_add(flight));
-            let scene = Scene::read(records, view, sent, until, flight);
+            let scene = PeriodContents::read(records, view, sent, until, flight);
             for carried in scene.brought(packet) {
                 let indexes = carried.first.0..=carried.last.index.0;
-                ids.extend(
-                    indexes.flat_map(|index| {
-                        Pointed::Entry(Entry { server: carried.server, index: LogIndex(index) }).ids()
-                    }),
-                );
+                ids.extend(indexes.flat_map(|index| {
+                    Pointed::Entry(LogCell { server: carried.server, index: LogIndex(index) }).ids()
+                }));
             }
         }
-        Pointed::Entry(Entry { server, index }) => {
+        Pointed::Entry(LogCell { server, index }) => {
             let find = |id: NodeId| {
                 let log = &view.servers.iter().find(|view| view.id == id)?.log;
                 log.iter().find(|entry| entry.id.index == index).map(|entry| entry.id)
             };
             let Some(this) = find(server) else { return ids };
             let copies = view.servers.iter().filter(|view| view.id != server && find(view.id) == Some(this));
-            ids.extend(copies.flat_map(|view| Pointed::Entry(Entry { server: view.id, index }).ids()));
+            ids.extend(copies.flat_map(|view| Pointed::Entry(LogCell { server: view.id, index }).ids()));
             ids.push(format!("row-{}", server.0));
         }
     }
@@ -90,7 +88,7 @@ mod tests {
         timeline.seek(Instant::from_millis(1_300));
         let (view, records) = (timeline.view(), timeline.all_records());
         let last = view.servers[0].log.last().expect("the entry was appended").id.index;
-        let entry = Entry { server: NodeId(1), index: last };
+        let entry = LogCell { server: NodeId(1), index: last };
         let copies = lit(Pointed::Entry(entry), &view, records, 200_000);
         assert_eq!(
             copies,

@@ -84,7 +84,7 @@ pub(crate) use visitor::{Visitor, VisitorAction};
 
 use crate::facts::aims::Aimed;
 pub(crate) use crate::facts::pointed::Pointed;
-pub(crate) use crate::facts::selection::{Entry, Selection};
+pub(crate) use crate::facts::selection::{LogCell, Selection};
 pub(crate) use crate::facts::side::Side;
 pub(crate) use crate::facts::subject::Subject;
 pub(crate) use crate::picture::use_side;

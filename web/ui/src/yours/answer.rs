@@ -24,7 +24,7 @@ const DOUBTS: usize = 2;
 
 /// A report, and the person's view of it.
 #[derive(Clone)]
-pub(super) struct Answer {
+pub(super) struct ShownReport {
     pub(super) logs: Logs,
     report: Rc<Report>,
     without_names: Rc<Report>,
@@ -33,7 +33,7 @@ pub(super) struct Answer {
     chosen: usize,
 }
 
-impl Answer {
+impl ShownReport {
     pub(super) fn new(logs: Logs, report: Rc<Report>, without_names: Rc<Report>) -> Self {
         Self { chosen: report.main, logs, report, without_names, hides_names: false }
     }
@@ -48,7 +48,7 @@ impl Answer {
     }
 }
 
-impl PartialEq for Answer {
+impl PartialEq for ShownReport {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(self.shown(), other.shown()) && self.chosen == other.chosen
     }
@@ -56,8 +56,8 @@ impl PartialEq for Answer {
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) answer: Answer,
-    pub(super) onchange: Callback<Answer>,
+    pub(super) answer: ShownReport,
+    pub(super) onchange: Callback<ShownReport>,
     /// Asks for other logs.
     pub(super) again: Callback<MouseEvent>,
     /// Adds files to the logs.
@@ -76,7 +76,7 @@ pub(super) fn Answered(props: &Props) -> Html {
 
     let onhide = {
         let answer = answer.clone();
-        onchange.reform(move |event: Event| Answer {
+        onchange.reform(move |event: Event| ShownReport {
             hides_names: event.target_unchecked_into::<HtmlInputElement>().checked(),
             ..answer.clone()
         })
@@ -181,10 +181,10 @@ fn in_the_lab(lab: Option<&Replay>) -> Html {
 }
 
 /// Returns a button for each incident. The latest comes first, because a long list scrolls.
-fn choice(answer: &Answer, onchange: &Callback<Answer>) -> Html {
+fn choice(answer: &ShownReport, onchange: &Callback<ShownReport>) -> Html {
     let incidents = &answer.shown().incidents;
     let button = |(chosen, incident): (usize, &Incident)| {
-        let next = Answer { chosen, ..answer.clone() };
+        let next = ShownReport { chosen, ..answer.clone() };
         html! {
             <button
                 type="button"

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::size::use_size;
 use crate::yours::details::quotes;
-use crate::yours::picture::Picture;
+use crate::yours::picture::ReportDrawing;
 use crate::yours::window::Window;
 
 /// The number of log lines around the chosen moment.
@@ -139,7 +139,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
         Callback::from(move |event: Event| reads.set(event.target_unchecked_into::<Element>().has_attribute("open")))
     };
     let moment = Moment(shown.at as i64);
-    let picture = Picture { report, chosen, window: shown, all, width: size.map_or(1_000.0, |size| size.width) };
+    let picture = ReportDrawing { report, chosen, window: shown, all, width: size.map_or(1_000.0, |size| size.width) };
     html! {
         <section class="lanes" aria-label="Servers over time">
             <div class="picture">

@@ -25,7 +25,7 @@ use crate::browser::{document, fetch, files, focus};
 use crate::common::header::{Tab, places};
 use crate::state::{About, Dispatch, Notice, NoticeAction, use_dispatch};
 use crate::widgets::progress::progress;
-use crate::yours::answer::{Answer, Answered};
+use crate::yours::answer::{Answered, ShownReport};
 use crate::yours::logs::{FILES, Logs, choose, on_chosen};
 
 /// The logs of an example, next to the page.
@@ -46,18 +46,18 @@ enum Phase {
     /// The earlier answer returns if the reading fails or is cancelled.
     Reading {
         logs: Logs,
-        earlier: Option<Answer>,
+        earlier: Option<ShownReport>,
     },
     /// The logs are of an unknown system, with their first lines.
     Unknown(Vec<String>),
     /// The text is a list of members or a status.
     Status(Summary),
-    Answer(Answer),
+    Answer(ShownReport),
 }
 
 impl Phase {
     /// Returns the answer that is shown, or that was shown before the reading began.
-    fn answer(&self) -> Option<Answer> {
+    fn answer(&self) -> Option<ShownReport> {
         match self {
             Self::Answer(answer) => Some(answer.clone()),
             Self::Reading { earlier, .. } => earlier.clone(),
@@ -77,7 +77,7 @@ impl Phase {
 
 thread_local! {
     /// The last answer. People return to it from the lab.
-    static LAST: RefCell<Option<Answer>> = const { RefCell::new(None) };
+    static LAST: RefCell<Option<ShownReport>> = const { RefCell::new(None) };
 }
 
 /// The whole place, with its own bar.
@@ -125,7 +125,7 @@ pub(crate) fn YourCluster(props: &Props) -> Html {
         let (logs, phase, dispatch, go_back) = (phase.logs(), phase.setter(), dispatch.clone(), go_back.clone());
         Callback::from(move |result| match result {
             Ok(Explained::Known { report, without_names }) => {
-                let new = Answer::new(logs.clone(), report.into(), without_names.into());
+                let new = ShownReport::new(logs.clone(), report.into(), without_names.into());
                 phase.set(Phase::Answer(new.hiding_names_like(answer.as_ref())));
             }
             Ok(Explained::Unknown(lines)) => phase.set(Phase::Unknown(lines)),

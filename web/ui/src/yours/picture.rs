@@ -25,7 +25,7 @@ const ROLES: [(Doing, &str, &str); 5] = [
 
 /// A report in a window.
 #[derive(Clone, Copy)]
-pub(super) struct Picture<'a> {
+pub(super) struct ReportDrawing<'a> {
     pub(super) report: &'a Report,
     pub(super) chosen: Option<&'a Incident>,
     pub(super) window: Window,
@@ -34,7 +34,7 @@ pub(super) struct Picture<'a> {
     pub(super) width: f64,
 }
 
-impl<'a> Picture<'a> {
+impl<'a> ReportDrawing<'a> {
     /// Returns the names beside the lanes.
     pub(super) fn names(self) -> Html {
         let name = |(server, lane): (usize, &Lane)| {

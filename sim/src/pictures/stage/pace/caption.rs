@@ -10,7 +10,7 @@ use core::time::Duration;
 use raftarium_core::Instant;
 
 use super::reading::WORDS_PER_SECOND;
-use super::{Moment, Timers, Traffic};
+use super::{PacedCluster, Timers, Traffic};
 use crate::pictures::stage::words;
 use crate::timeline::Timeline;
 
@@ -60,7 +60,7 @@ impl Caption {
             timeline.seek(from + slice * sample + slice / 2);
             let view = timeline.view();
             with_messages += u32::from(!view.packets.is_empty());
-            match slowest_speed(Moment { view: &view, timeline }) {
+            match slowest_speed(PacedCluster { view: &view, timeline }) {
                 Some(speed) => flights += slice.as_secs_f64() / speed,
                 None => waits += slice.as_secs_f64(),
             }
@@ -68,7 +68,7 @@ impl Caption {
         timeline.seek(until);
 
         // The messages get the time that the waits leave.
-        let timers = Timers::of(Moment { view: &timeline.view(), timeline });
+        let timers = Timers::of(PacedCluster { view: &timeline.view(), timeline });
         let waiting_speed = (waits / WAITING).clamp(timers.calm(), timers.quick() * WAITING_HASTE_MAX);
         let allowed = reading_time(text).as_secs_f64() + AFTER_READING;
         let waiting = waits / waiting_speed;
@@ -98,7 +98,7 @@ impl Caption {
 }
 
 /// Returns the speed at which the lab shows the news that travels at this moment. `None` if there is none.
-fn slowest_speed(moment: Moment<'_>) -> Option<f64> {
+fn slowest_speed(moment: PacedCluster<'_>) -> Option<f64> {
     let speed = |traffic: Traffic| Some(moment.step_length(traffic)?.as_secs_f64() / traffic.flight());
     Traffic::ALL.into_iter().filter_map(speed).reduce(f64::min)
 }

@@ -223,8 +223,8 @@ impl Pace {
 }
 
 impl<'a> Cluster<'a> {
-    const fn moment(self) -> Moment<'a> {
-        Moment { view: self.view, timeline: self.timeline }
+    const fn moment(self) -> PacedCluster<'a> {
+        PacedCluster { view: self.view, timeline: self.timeline }
     }
 }
 
@@ -236,7 +236,7 @@ struct Timers {
 }
 
 impl Timers {
-    fn of(Moment { view, timeline }: Moment<'_>) -> Self {
+    fn of(PacedCluster { view, timeline }: PacedCluster<'_>) -> Self {
         let current = view.servers.first().and_then(|server| timeline.world().settings(server.id));
         let settings = current.unwrap_or(&timeline.setup().raft);
         let has_elections = settings.election_timeout_min < NEVER;
@@ -258,12 +258,12 @@ impl Timers {
 
 /// A cluster at one moment of its run.
 #[derive(Clone, Copy)]
-struct Moment<'a> {
+struct PacedCluster<'a> {
     view: &'a View,
     timeline: &'a Timeline,
 }
 
-impl Moment<'_> {
+impl PacedCluster<'_> {
     /// Returns the simulated length of the quickest flight or disk write of this traffic. `None` if there is none.
     fn step_length(self, traffic: Traffic) -> Option<Duration> {
         let link = self.timeline.setup().link;

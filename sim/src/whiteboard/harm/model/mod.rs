@@ -148,7 +148,7 @@ pub(super) enum Wait {
 
 /// A state of the search.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Cluster {
+pub(super) struct SearchState {
     pub(super) servers: Vec<Server>,
     pub(super) messages: Vec<Message>,
     pub(super) history: History,
@@ -157,7 +157,7 @@ pub(super) struct Cluster {
     pub(super) late_rounds: u8,
 }
 
-impl Cluster {
+impl SearchState {
     /// Becomes a copy of `other`, without allocating.
     pub(super) fn reset_to(&mut self, other: &Self) {
         self.servers.clear();
@@ -188,7 +188,7 @@ impl Cluster {
 pub(super) struct Model {
     pub(super) rules: Rules,
     pub(super) logs: Logs,
-    pub(super) cluster: Cluster,
+    pub(super) cluster: SearchState,
     /// The number of messages received since the last reset, as a measure of time.
     pub(super) effort: usize,
     /// The servers that take part in the current step. Messages to the others are lost at once.
@@ -200,7 +200,7 @@ pub(super) struct Model {
 }
 
 impl Model {
-    pub(super) const fn new(rules: Rules, logs: Logs, cluster: Cluster) -> Self {
+    pub(super) const fn new(rules: Rules, logs: Logs, cluster: SearchState) -> Self {
         Self { rules, logs, cluster, effort: 0, audience: Group::ALL, wait: Wait::AnyStep, arriving: Vec::new() }
     }
 

@@ -12,8 +12,8 @@ use yew::prelude::*;
 pub(crate) use self::meter::{meter, meter_of_free_play, translated};
 use crate::common::staging::{Audience, Staging};
 use crate::facts::mistaken::Mistaken;
-use crate::picture::ring::moment::{Moment, moments};
-use crate::picture::ring::{ClusterPicture, Input, Scene, Setting};
+use crate::picture::ring::moment::{RecentEvent, moments};
+use crate::picture::ring::{ClusterPicture, Input, RingInput, Setting};
 use crate::state::learn::lesson::{Learning, Turn};
 use crate::state::{
     About, Action, NoticeAction, PanelAction, PlaceAction, Pointed, RunAction, Selection, Side, State, latest,
@@ -59,7 +59,7 @@ pub(crate) fn Cluster(props: &Props) -> Html {
 }
 
 /// Adds the facts of the `cluster` to the properties, and the rules of the place on the `page`.
-fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
+fn scene(props: &Props, page: &State, cluster: &State) -> RingInput {
     let staging = Staging::of(page);
     let setting = match staging.audience {
         Audience::Lab => Setting::Lab,
@@ -67,7 +67,7 @@ fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
         Audience::Course | Audience::Exercise => Setting::Lesson,
     };
 
-    Scene {
+    RingInput {
         view: Rc::clone(&props.view),
         setup: Rc::clone(&props.setup),
         cargo: cargo(cluster),
@@ -90,7 +90,7 @@ fn scene(props: &Props, page: &State, cluster: &State) -> Scene {
 }
 
 /// Returns what has just happened on the servers. In a lesson, a moment ends with its beat.
-pub(crate) fn recent_moments(state: &State) -> Rc<[Moment]> {
+pub(crate) fn recent_moments(state: &State) -> Rc<[RecentEvent]> {
     let records = state.run.all_records();
     let count = state.run.record_count() as u64;
     let past = &records[..records.partition_point(|record| record.id.0 < count)];

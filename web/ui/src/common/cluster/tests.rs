@@ -21,7 +21,7 @@ use crate::fixture::{self, after, tour_file};
 use crate::picture::ring::cast::Cast;
 use crate::picture::ring::disc::Press;
 use crate::picture::ring::moment::Feat;
-use crate::picture::ring::speech::{Look, Message};
+use crate::picture::ring::speech::{Look, ShownMessage};
 use crate::picture::words::Word;
 use crate::progress::EXAM;
 use crate::state::learn::lesson::LessonState;
@@ -42,7 +42,7 @@ const FRAME: u32 = 33_000;
 /// A beat may run on after its end. It is watched for two more rounds of heartbeats.
 const AFTERMATH: Duration = Duration::from_millis(100);
 
-fn scene_of(state: &State) -> Scene {
+fn scene_of(state: &State) -> RingInput {
     let props = yew::props!(Props {
         view: Rc::clone(&state.run.view),
         setup: Rc::clone(&state.run.setup),
@@ -149,7 +149,7 @@ impl Viewer {
         }
     }
 
-    fn check_message(&mut self, frame: &Frame<'_>, Message { packet, look, .. }: &Message) -> Option<String> {
+    fn check_message(&mut self, frame: &Frame<'_>, ShownMessage { packet, look, .. }: &ShownMessage) -> Option<String> {
         let is_new = self.seen.insert(packet.id);
         let sending = frame.sending_of(packet.id)?;
         if frame.was_down(packet.from, sending) {
@@ -200,7 +200,7 @@ struct Request {
 /// What the page draws at one moment, and what has really happened until then.
 struct Frame<'a> {
     state: &'a State,
-    scene: Scene,
+    scene: RingInput,
     cast: Cast,
     records: &'a [Record],
 }

@@ -22,14 +22,14 @@ const NOTHING: &str = "Nothing was found. Try other English words, or empty the 
 
 /// A section of the results.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum ResultSection {
     Term,
     Lesson,
     Question,
     Attack,
 }
 
-impl Kind {
+impl ResultSection {
     const ALL: [Self; 4] = [Self::Term, Self::Lesson, Self::Question, Self::Attack];
 
     const fn of_tab(tab: Shelf) -> Self {
@@ -59,7 +59,7 @@ impl Kind {
 #[derive(Default)]
 pub(super) struct Index {
     /// The rows, in the order in which the ranking has received them.
-    rows: Vec<(Kind, Row)>,
+    rows: Vec<(ResultSection, Row)>,
     ranking: Ranking,
 }
 
@@ -67,26 +67,26 @@ impl Index {
     pub(super) fn add_questions(&mut self, questions: &Questions) {
         for entry in questions.entries() {
             self.ranking.add_question(entry);
-            self.rows.push((Kind::Question, Row::of_entry(entry)));
+            self.rows.push((ResultSection::Question, Row::of_entry(entry)));
         }
     }
 
     /// Adds the terms, and the tour, which introduces the first of them.
     pub(super) fn add_glossary(&mut self, glossary: &Glossary) {
         for term in glossary.terms.values() {
-            self.add(Kind::Term, Row::of_term(term), &term.spellings());
+            self.add(ResultSection::Term, Row::of_term(term), &term.spellings());
         }
-        self.add(Kind::Lesson, Row::of_tour(), &keywords::of_tour(glossary));
+        self.add(ResultSection::Lesson, Row::of_tour(), &keywords::of_tour(glossary));
     }
 
     pub(super) fn add_cards(&mut self, shelf: Shelf, cards: &Cards, glossary: &Glossary) {
         for card in &cards.cards {
             let keywords = format!("{} {}", keywords::of_card(card, glossary), cards.groups[card.group]);
-            self.add(Kind::of_tab(shelf), Row::of_card(shelf, card), &keywords);
+            self.add(ResultSection::of_tab(shelf), Row::of_card(shelf, card), &keywords);
         }
     }
 
-    fn add(&mut self, kind: Kind, row: Row, keywords: &str) {
+    fn add(&mut self, kind: ResultSection, row: Row, keywords: &str) {
         self.ranking.add(&Texts { title: &row.title, wordings: &[keywords], rest: &[&row.text, &row.source] });
         self.rows.push((kind, row));
     }
@@ -101,24 +101,26 @@ impl Index {
             return Listing::empty(NOTHING);
         }
 
-        let found = |kind: Kind| {
+        let found = |kind: ResultSection| {
             let rows = order.iter().map(|&position| &self.rows[position]);
             rows.filter(move |(other, _)| *other == kind).map(|(_, row)| row)
         };
         let asked = subject(text);
         let is_asked = |row: &Row| subject(&row.title) == asked;
-        let is_defined = found(Kind::Term).any(is_asked);
+        let is_defined = found(ResultSection::Term).any(is_asked);
 
-        let first = match Kind::of_tab(tab) {
-            Kind::Question if is_defined && !found(Kind::Question).next().is_some_and(is_asked) => Kind::Term,
+        let first = match ResultSection::of_tab(tab) {
+            ResultSection::Question if is_defined && !found(ResultSection::Question).next().is_some_and(is_asked) => {
+                ResultSection::Term
+            }
             kind => kind,
         };
-        let mut kinds = Kind::ALL;
-        kinds.order_by_key(|kind| (*kind != first, *kind != Kind::of_tab(tab)));
+        let mut kinds = ResultSection::ALL;
+        kinds.order_by_key(|kind| (*kind != first, *kind != ResultSection::of_tab(tab)));
 
         let mut sections = Vec::new();
         for kind in kinds {
-            let fitting = found(kind).filter(|row| kind != Kind::Term || !is_defined || is_asked(row));
+            let fitting = found(kind).filter(|row| kind != ResultSection::Term || !is_defined || is_asked(row));
             let rows: Vec<Row> = fitting.take(kind.most()).cloned().collect();
             if !rows.is_empty() {
                 sections.push(Section { title: kind.heading().to_owned(), rows });

@@ -93,8 +93,14 @@ fn detail(state: &State, staging: &Staging<'_>) -> Option<Detail> {
 pub(crate) fn drawn(state: &State) -> Option<raftarium_sim::notation::Picture> {
     let (view, detail) = (&state.run.view, detail(state, &Staging::of(state)).filter(|_| state.place.has_logs())?);
     let marks = Marks::with_fates(state, Fates::default());
-    let scene =
-        scene::Scene { view, marks: &marks, detail: &detail, gone: &[], ledger: None, selection: state.selection() };
+    let scene = scene::LogSource {
+        view,
+        marks: &marks,
+        detail: &detail,
+        gone: &[],
+        ledger: None,
+        selection: state.selection(),
+    };
 
     let columns = 1..=raftarium_sim::notation::cluster::last_index(view);
     Some(scene.picture(&window::Window { columns, rows: 0..view.servers.len() }))

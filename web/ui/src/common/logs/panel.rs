@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::marks::Marks;
 use super::metrics::{Metrics, Setting};
-use super::scene::{Detail, Scene};
+use super::scene::{Detail, LogSource};
 use super::subject::first_in_question;
 use super::window::{Extent, Scroll};
 use crate::browser::size::use_size;
@@ -24,7 +24,7 @@ use crate::picture::primer::{Concept, Primer};
 use crate::picture::use_side;
 use crate::picture::words::Word;
 use crate::state::learn::attack::ledger::Ledger;
-use crate::state::{Entry, PanelAction, Selection, Side, use_dispatch};
+use crate::state::{LogCell, PanelAction, Selection, Side, use_dispatch};
 use crate::widgets::geometry::Size;
 use raftarium_sim::notation::cluster::{end_of, last_index};
 
@@ -82,7 +82,7 @@ pub(super) fn Panel(props: &Props) -> Html {
     let excerpt =
         Excerpt { rows_above: drawn.rows.start, rows_below: view.servers.len() - drawn.rows.end, last_index: last };
 
-    let scene = Scene {
+    let scene = LogSource {
         view,
         marks: &props.marks,
         detail: &props.detail,
@@ -301,12 +301,12 @@ fn uncover_row(frame: &Element, metrics: Metrics, place: usize) {
     frame.set_scroll_top(f64::from(frame.scroll_top()).max(least).min(top) as i32);
 }
 
-fn entry_of(spot: Spot) -> Option<Entry> {
-    Some(Entry { server: NodeId(spot.server as u64), index: spot.index? })
+fn entry_of(spot: Spot) -> Option<LogCell> {
+    Some(LogCell { server: NodeId(spot.server as u64), index: spot.index? })
 }
 
 /// Returns the entry that a key leads to. `None` if there is no entry there.
-fn step(view: &View, from: Entry, key: &str) -> Option<Entry> {
+fn step(view: &View, from: LogCell, key: &str) -> Option<LogCell> {
     let at = Numbering::of(view).place(from.server);
     let (row, index) = match key {
         "ArrowRight" => (at, from.index.0 + 1),
@@ -320,5 +320,5 @@ fn step(view: &View, from: Entry, key: &str) -> Option<Entry> {
     let server = view.servers.get(row)?;
     let (first, last) = (server.log.first()?.id.index.0, server.log.last()?.id.index.0);
     let index = if matches!(key, "Home" | "End") { index.clamp(first, last) } else { index };
-    (first..=last).contains(&index).then_some(Entry { server: server.id, index: LogIndex(index) })
+    (first..=last).contains(&index).then_some(LogCell { server: server.id, index: LogIndex(index) })
 }

@@ -6,7 +6,7 @@ use raftarium_sim::View;
 use raftarium_sim::notation::{Layout, Picture, draw_legend};
 
 use super::marks::Marks;
-use super::scene::{Detail, Scene};
+use super::scene::{Detail, LogSource};
 use super::window::Window;
 use crate::browser::picture::Drawing;
 use crate::state::{Selection, State};
@@ -48,7 +48,7 @@ fn draw_with(view: &View, marks: &Marks) -> Drawing {
 }
 
 fn picture(view: &View, marks: &Marks, columns: RangeInclusive<u64>) -> Picture {
-    let scene = Scene { view, marks, detail: &Detail::Lab, gone: &[], ledger: None, selection: Selection::Nothing };
+    let scene = LogSource { view, marks, detail: &Detail::Lab, gone: &[], ledger: None, selection: Selection::Nothing };
     let mut picture = scene.picture(&Window { columns, rows: 0..view.servers.len() });
 
     for (row, server) in picture.rows.iter_mut().zip(&view.servers) {

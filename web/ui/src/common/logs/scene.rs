@@ -14,7 +14,7 @@ use crate::picture::ring::layout::FEW;
 use crate::picture::ring::moment::BUSY_COMMITS;
 use crate::picture::words::Word;
 use crate::state::learn::attack::ledger::Ledger;
-use crate::state::{Entry, Selection};
+use crate::state::{LogCell, Selection};
 use raftarium_sim::notation::cluster::{self, end_of, last_index};
 
 /// How much a picture tells.
@@ -30,7 +30,7 @@ pub(super) enum Detail {
     Exam,
 }
 
-pub(super) struct Scene<'a> {
+pub(super) struct LogSource<'a> {
     pub(super) view: &'a View,
     pub(super) marks: &'a Marks,
     pub(super) detail: &'a Detail,
@@ -40,7 +40,7 @@ pub(super) struct Scene<'a> {
     pub(super) selection: Selection,
 }
 
-impl Scene<'_> {
+impl LogSource<'_> {
     /// Returns a part of the logs. Each remark has both its forms.
     pub(super) fn picture(&self, window: &Window) -> Picture {
         let indexes = Vec::from_iter(window.columns.clone().map(LogIndex));
@@ -97,7 +97,7 @@ impl Scene<'_> {
         }
 
         let (Some(tile), Some(entry)) = (&mut cell.tile, entry_at(server, index)) else { return };
-        tile.is_chosen = self.selection == Selection::Entry(Entry { server: server.id, index });
+        tile.is_chosen = self.selection == Selection::Entry(LogCell { server: server.id, index });
         tile.news = self.news(server, entry.id);
         tile.voters = cluster::change_at(server, index, self.marks.founders.as_ref()).or(tile.voters.take());
         if *self.detail == Detail::Lab {
@@ -172,7 +172,8 @@ mod tests {
     /// Returns the picture of the lab, with the leader selected.
     fn picture(view: &View) -> Picture {
         let selection = Selection::Server(names::leader(view).expect("a leader after a second").id);
-        let scene = Scene { view, marks: &Marks::default(), detail: &Detail::Lab, gone: &[], ledger: None, selection };
+        let scene =
+            LogSource { view, marks: &Marks::default(), detail: &Detail::Lab, gone: &[], ledger: None, selection };
         scene.picture(&Window { columns: 1..=10, rows: 0..view.servers.len() })
     }
 
@@ -222,8 +223,14 @@ mod tests {
         {
             let detail = Detail::Tour(Primer { introduced: [concept].into_iter().collect(), ..Primer::default() });
             let marks = &Marks::default();
-            let scene =
-                Scene { view: &view, marks, detail: &detail, gone: &[], ledger: None, selection: Selection::Nothing };
+            let scene = LogSource {
+                view: &view,
+                marks,
+                detail: &detail,
+                gone: &[],
+                ledger: None,
+                selection: Selection::Nothing,
+            };
 
             let rows = scene.picture(&Window { columns: 1..=1, rows: 0..3 }).rows;
             assert_eq!(rows[0].cells[0].tile.as_ref().map(|tile| tile.commitment), Some(expected));

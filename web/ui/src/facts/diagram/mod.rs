@@ -13,7 +13,7 @@ pub(crate) use words::{line_words, summary};
 
 /// A message, drawn as a line between two lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Line {
+pub(crate) struct MessageLine {
     pub(crate) id: PacketId,
     /// The record of type [`TraceEvent::Sent`].
     pub(crate) record: RecordId,
@@ -21,12 +21,12 @@ pub(crate) struct Line {
     pub(crate) to: Address,
     pub(crate) what: Glimpse,
     pub(crate) sent: Instant,
-    pub(crate) end: End,
+    pub(crate) end: LineEnd,
 }
 
 /// The end of a message's line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum End {
+pub(crate) enum LineEnd {
     Arrived(Instant),
     Lost(Instant, LossReason),
     /// The message is in flight. It arrives at this time, unless a fault prevents it. `None` if it is held.
@@ -44,7 +44,7 @@ pub(crate) struct Write {
 
 /// An event that is marked on a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Moment {
+pub(crate) struct LaneEvent {
     pub(crate) at: Instant,
     pub(crate) server: NodeId,
     pub(crate) kind: MomentKind,
@@ -71,11 +71,11 @@ pub(crate) struct Carried {
 
 /// The contents of a period.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub(crate) struct Scene {
+pub(crate) struct PeriodContents {
     /// The messages, in the order in which they were sent.
-    pub(crate) lines: Vec<Line>,
+    pub(crate) lines: Vec<MessageLine>,
     pub(crate) writes: Vec<Write>,
-    pub(crate) moments: Vec<Moment>,
+    pub(crate) moments: Vec<LaneEvent>,
     /// The broken rules, and when each was detected.
     pub(crate) violations: Vec<(Instant, Rule)>,
     carried: Vec<Carried>,
@@ -83,7 +83,7 @@ pub(crate) struct Scene {
     arrivals: Vec<(RecordId, PacketId)>,
 }
 
-impl Scene {
+impl PeriodContents {
     /// Reads the period between two times. No message was in flight for longer than `flight` microseconds, except those
     /// in `view`.
     pub(crate) fn read(records: &[Record], view: &View, from: Instant, to: Instant, flight: u64) -> Self {
@@ -108,22 +108,30 @@ impl Scene {
         match &record.what {
             TraceEvent::Sent { packet, from, to, what } => {
                 let (id, from, to, what) = (*packet, *from, *to, *what);
-                self.lines.push(Line { id, record: record.id, from, to, what, sent: at, end: End::UnderWay(None) });
+                self.lines.push(MessageLine {
+                    id,
+                    record: record.id,
+                    from,
+                    to,
+                    what,
+                    sent: at,
+                    end: LineEnd::UnderWay(None),
+                });
             }
             TraceEvent::Doubled { packet, copy } => {
                 if let Some(line) = self.line(*packet).copied() {
-                    self.lines.push(Line { id: *copy, end: End::UnderWay(None), ..line });
+                    self.lines.push(MessageLine { id: *copy, end: LineEnd::UnderWay(None), ..line });
                 }
             }
             TraceEvent::Delivered { packet, .. } => {
                 self.arrivals.push((record.id, *packet));
                 if let Some(line) = self.line_mut(*packet) {
-                    line.end = End::Arrived(at);
+                    line.end = LineEnd::Arrived(at);
                 }
             }
             TraceEvent::Lost { packet, reason } => {
                 if let Some(line) = self.line_mut(*packet) {
-                    line.end = End::Lost(at, *reason);
+                    line.end = LineEnd::Lost(at, *reason);
                 }
             }
             TraceEvent::WriteBegan { server, .. } | TraceEvent::SnapshotBegan { server, .. } => {
@@ -161,8 +169,8 @@ impl Scene {
     fn still(&mut self, packet: &PacketView, from: Instant, to: Instant) {
         let arrives = packet.held.is_none().then_some(packet.arrives);
         if let Some(line) = self.line_mut(packet.id) {
-            if matches!(line.end, End::UnderWay(_)) {
-                line.end = End::UnderWay(arrives);
+            if matches!(line.end, LineEnd::UnderWay(_)) {
+                line.end = LineEnd::UnderWay(arrives);
             }
             return;
         }
@@ -173,24 +181,25 @@ impl Scene {
         {
             let PacketView { id, from, to, what, sent, .. } = *packet;
             let place = self.lines.partition_point(|line| line.id < id);
-            let line = Line { id, record: RecordId(u64::MAX), from, to, what, sent, end: End::UnderWay(arrives) };
+            let line =
+                MessageLine { id, record: RecordId(u64::MAX), from, to, what, sent, end: LineEnd::UnderWay(arrives) };
             self.lines.insert(place, line);
         }
     }
 
     fn mark(&mut self, seen: bool, at: Instant, server: NodeId, kind: MomentKind) {
         if seen {
-            self.moments.push(Moment { at, server, kind });
+            self.moments.push(LaneEvent { at, server, kind });
         }
     }
 
     /// Returns the line of a message, if it is in this period.
-    pub(crate) fn line(&self, id: PacketId) -> Option<&Line> {
+    pub(crate) fn line(&self, id: PacketId) -> Option<&MessageLine> {
         // Messages are numbered in the order in which they are sent.
         self.lines.binary_search_by_key(&id, |line| line.id).ok().map(|at| &self.lines[at])
     }
 
-    fn line_mut(&mut self, id: PacketId) -> Option<&mut Line> {
+    fn line_mut(&mut self, id: PacketId) -> Option<&mut MessageLine> {
         self.lines.binary_search_by_key(&id, |line| line.id).ok().map(|at| &mut self.lines[at])
     }
 
@@ -215,12 +224,12 @@ impl Scene {
     }
 }
 
-impl Line {
+impl MessageLine {
     /// Returns when the line ends. `None` if that is unknown.
     pub(crate) const fn until(&self) -> Option<Instant> {
         match self.end {
-            End::Arrived(at) | End::Lost(at, _) => Some(at),
-            End::UnderWay(arrives) => arrives,
+            LineEnd::Arrived(at) | LineEnd::Lost(at, _) => Some(at),
+            LineEnd::UnderWay(arrives) => arrives,
         }
     }
 
@@ -228,8 +237,8 @@ impl Line {
     pub(crate) fn as_view(&self) -> PacketView {
         let Self { id, from, to, what, sent, .. } = *self;
         let lost = match self.end {
-            End::Lost(at, _) => Some(at),
-            End::Arrived(_) | End::UnderWay(_) => None,
+            LineEnd::Lost(at, _) => Some(at),
+            LineEnd::Arrived(_) | LineEnd::UnderWay(_) => None,
         };
         let arrives = self.until().unwrap_or(sent);
         PacketView { id, from, to, sent, arrives, lost, held: None, what, bytes: 0 }
@@ -257,8 +266,8 @@ mod tests {
         Instant::from_millis(ms)
     }
 
-    fn scene(timeline: &Timeline, from: Instant, to: Instant) -> Scene {
-        Scene::read(timeline.all_records(), &timeline.view(), from, to, 200_000)
+    fn scene(timeline: &Timeline, from: Instant, to: Instant) -> PeriodContents {
+        PeriodContents::read(timeline.all_records(), &timeline.view(), from, to, 200_000)
     }
 
     #[test]
@@ -266,12 +275,12 @@ mod tests {
         let timeline = fixture::settled(5);
         let all = scene(&timeline, Instant::ZERO, ms(1_000));
         assert!(all.lines.windows(2).all(|pair| pair[0].id < pair[1].id));
-        let arrived = all.lines.iter().filter(|line| matches!(line.end, End::Arrived(_))).count();
+        let arrived = all.lines.iter().filter(|line| matches!(line.end, LineEnd::Arrived(_))).count();
         let records = timeline.all_records().iter();
         assert_eq!(arrived, records.filter(|record| matches!(record.what, TraceEvent::Delivered { .. })).count());
-        for line in all.lines.iter().filter(|line| matches!(line.end, End::UnderWay(_))) {
+        for line in all.lines.iter().filter(|line| matches!(line.end, LineEnd::UnderWay(_))) {
             let packet = timeline.view().packets.iter().find(|packet| packet.id == line.id).copied();
-            assert_eq!(line.end, End::UnderWay(packet.map(|packet| packet.arrives)), "{line:?}");
+            assert_eq!(line.end, LineEnd::UnderWay(packet.map(|packet| packet.arrives)), "{line:?}");
         }
     }
 
@@ -281,9 +290,9 @@ mod tests {
         let all = scene(&timeline, Instant::ZERO, ms(1_000));
         for from in (0..1_000).step_by(7) {
             let (from, to) = (ms(from), ms(from + 3));
-            let seen: Vec<Line> = scene(&timeline, from, to).lines;
-            let overlaps = |line: &&Line| line.sent <= to && line.until().is_none_or(|until| until >= from);
-            let expected: Vec<Line> = all.lines.iter().filter(overlaps).copied().collect();
+            let seen: Vec<MessageLine> = scene(&timeline, from, to).lines;
+            let overlaps = |line: &&MessageLine| line.sent <= to && line.until().is_none_or(|until| until >= from);
+            let expected: Vec<MessageLine> = all.lines.iter().filter(overlaps).copied().collect();
             assert_eq!(seen, expected, "{from:?}");
         }
     }
@@ -295,7 +304,7 @@ mod tests {
         timeline.dispatch(Command::Isolate { server: leads }).expect("the server exists");
         timeline.seek(ms(1_300));
         let cut = scene(&timeline, ms(1_000), ms(1_300));
-        let lost = cut.lines.iter().filter(|line| matches!(line.end, End::Lost(_, LossReason::Cut)));
+        let lost = cut.lines.iter().filter(|line| matches!(line.end, LineEnd::Lost(_, LossReason::Cut)));
         assert!(lost.clone().count() > 1 && lost.clone().any(|line| line.from.server() == Some(leads)), "{cut:?}");
     }
 
@@ -342,7 +351,7 @@ mod tests {
         let timeline = fixture::settled(3);
         let all = scene(&timeline, Instant::ZERO, ms(1_000));
         assert!(all.writes.iter().any(|write| write.durable.is_some_and(|durable| durable > write.began)));
-        let leads = |moment: &Moment| matches!(moment.kind, MomentKind::Leader(_));
+        let leads = |moment: &LaneEvent| matches!(moment.kind, MomentKind::Leader(_));
         let leader = leader(&timeline.view()).expect("a leader after a second").id;
         assert!(all.moments.iter().any(|moment| leads(moment) && moment.server == leader));
     }

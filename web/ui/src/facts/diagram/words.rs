@@ -4,23 +4,23 @@ use raftarium_sim::core::sorted::SortedSet;
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::story::{count, list, seconds};
 
-use crate::facts::diagram::{End, Line, MomentKind, Scene};
+use crate::facts::diagram::{LineEnd, MessageLine, MomentKind, PeriodContents};
 use raftarium_sim::story::packet::name;
 
 /// Describes a message: `heartbeat, S1 to S2, sent at 0.812 s, arrived at 0.824 s`.
-pub(crate) fn line_words(line: &Line) -> String {
+pub(crate) fn line_words(line: &MessageLine) -> String {
     let end = match line.end {
-        End::Arrived(at) => format!("arrived at {}", seconds(at)),
-        End::Lost(at, _) => format!("lost at {}", seconds(at)),
-        End::UnderWay(Some(at)) => format!("arrives at {}", seconds(at)),
-        End::UnderWay(None) => "held".to_owned(),
+        LineEnd::Arrived(at) => format!("arrived at {}", seconds(at)),
+        LineEnd::Lost(at, _) => format!("lost at {}", seconds(at)),
+        LineEnd::UnderWay(Some(at)) => format!("arrives at {}", seconds(at)),
+        LineEnd::UnderWay(None) => "held".to_owned(),
     };
     format!("{}, {} to {}, sent at {}, {end}", name(line.what), line.from, line.to, seconds(line.sent))
 }
 
 /// Summarizes a period in a few sentences.
-pub(crate) fn summary(scene: &Scene, from: Instant, to: Instant) -> String {
-    let lost = scene.lines.iter().filter(|line| matches!(line.end, End::Lost(..))).count();
+pub(crate) fn summary(scene: &PeriodContents, from: Instant, to: Instant) -> String {
+    let lost = scene.lines.iter().filter(|line| matches!(line.end, LineEnd::Lost(..))).count();
     let mut text = format!(
         "From {} to {}: {}",
         seconds(from),
@@ -65,7 +65,7 @@ mod tests {
     fn the_summary_names_elections() {
         let timeline = fixture::settled(3);
         let (from, to) = (Instant::ZERO, Instant::from_millis(1_000));
-        let scene = Scene::read(timeline.all_records(), &timeline.view(), from, to, 200_000);
+        let scene = PeriodContents::read(timeline.all_records(), &timeline.view(), from, to, 200_000);
         let text = summary(&scene, from, to);
         assert!(text.starts_with("From 0.000 s to 1.000 s: "), "{text}");
         for part in [" starts an election for term 1 at ", " becomes the leader of term 1 at "] {

@@ -130,14 +130,14 @@ pub(crate) fn VerbMenu(props: &Props) -> Html {
 
 /// The position of a menu, and its maximum height, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Place {
+struct MenuPosition {
     x: i32,
     y: i32,
     most: i32,
 }
 
 /// Returns a place for a menu that does not cover its `opener`. Sizes are widths and heights.
-fn beside(opener: Edges, menu: (i32, i32), window: (i32, i32)) -> Place {
+fn beside(opener: Edges, menu: (i32, i32), window: (i32, i32)) -> MenuPosition {
     /// The distance from the opener, and from the edges of the window.
     const GAP: i32 = 4;
     const EDGE: i32 = 8;
@@ -153,10 +153,10 @@ fn beside(opener: Edges, menu: (i32, i32), window: (i32, i32)) -> Place {
     };
     match at_side {
         Some(x) if below < ENOUGH && above < ENOUGH => {
-            Place { x, y: opener.top.min(bottom - height).max(EDGE), most: bottom - EDGE }
+            MenuPosition { x, y: opener.top.min(bottom - height).max(EDGE), most: bottom - EDGE }
         }
-        _ if below >= ENOUGH || below >= above => Place { x, y: opener.bottom + GAP, most: below },
-        _ => Place { x, y: opener.top - GAP - height.min(above), most: above },
+        _ if below >= ENOUGH || below >= above => MenuPosition { x, y: opener.bottom + GAP, most: below },
+        _ => MenuPosition { x, y: opener.top - GAP - height.min(above), most: above },
     }
 }
 
@@ -219,7 +219,7 @@ mod tests {
     fn a_menu_never_covers_its_opener() {
         let button = |left: i32, top: i32| Edges { left, top, right: left + 80, bottom: top + 34 };
         let (menu, laptop) = ((272, 420), (1_280, 720));
-        assert_eq!(beside(button(900, 9), menu, laptop), Place { x: 900, y: 47, most: 665 });
+        assert_eq!(beside(button(900, 9), menu, laptop), MenuPosition { x: 900, y: 47, most: 665 });
         for window in [laptop, (760, 600), (1_920, 1_080)] {
             for left in (0..window.0 - 80).step_by(40) {
                 for top in (0..window.1 - 34).step_by(40) {

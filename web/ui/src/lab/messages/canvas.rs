@@ -8,7 +8,7 @@ use crate::browser::canvas::fit;
 use crate::browser::{theme, window};
 use crate::lab::messages::Seen;
 use crate::lab::messages::paint::{Colours, paint};
-use crate::lab::messages::picture::Picture;
+use crate::lab::messages::picture::DiagramDrawing;
 use crate::picture::ring::paint::Palette;
 use crate::state::State;
 use crate::widgets::geometry::{Size, px};
@@ -49,7 +49,7 @@ pub(crate) fn Canvas(props: &Props) -> Html {
             let Some(context) = fit(&canvas, size) else { return };
             let mut colours = colours.borrow_mut();
             let (palette, ink) = colours.get_or_insert_with(|| (Palette::read(&canvas), ink(&canvas)));
-            let picture = Picture {
+            let picture = DiagramDrawing {
                 chart: seen.chart,
                 scene: &seen.scene,
                 lives: &state.run.digest.lives,

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use raftarium_sim::Address;
 use raftarium_sim::core::Instant;
 
-use crate::facts::diagram::{End, Line, Scene};
+use crate::facts::diagram::{LineEnd, MessageLine, PeriodContents};
 use crate::facts::numbering::Numbering;
 use crate::widgets::geometry::{Point, Size};
 
@@ -164,28 +164,28 @@ impl Chart {
 
     /// Returns both ends of the line for a message. A lost message ends on its way, and its position is an estimate: an
     /// average message takes `usual` microseconds.
-    pub(crate) fn segment(&self, line: &Line, usual: f64) -> (Point, Point) {
+    pub(crate) fn segment(&self, line: &MessageLine, usual: f64) -> (Point, Point) {
         let start = Point::new(self.x(line.sent), self.y(line.from));
         let full = |at: Instant| Point::new(self.x(at), self.y(line.to));
         let end = match line.end {
-            End::Arrived(at) | End::UnderWay(Some(at)) | End::Lost(at, raftarium_sim::LossReason::ReceiverDown) => {
-                full(at)
-            }
-            End::Lost(at, _) => {
+            LineEnd::Arrived(at)
+            | LineEnd::UnderWay(Some(at))
+            | LineEnd::Lost(at, raftarium_sim::LossReason::ReceiverDown) => full(at),
+            LineEnd::Lost(at, _) => {
                 let flown = at.since(line.sent).as_micros() as f64;
                 let part = if flown < 1.0 { 0.5 } else { (flown / usual).clamp(0.25, 0.85) };
                 let x = start.x + part * usual / self.stretch.span * self.width();
                 Point::new(x.max(self.x(at)), start.y + (self.y(line.to) - start.y) * part)
             }
-            End::UnderWay(None) => Point::new(start.x + 16.0, start.y + (self.y(line.to) - start.y) * 0.35),
+            LineEnd::UnderWay(None) => Point::new(start.x + 16.0, start.y + (self.y(line.to) - start.y) * 0.35),
         };
         (start, end)
     }
 
     /// Returns the message nearest to `point`. `None` if no message is within `reach`.
-    pub(crate) fn nearest<'a>(&self, scene: &'a Scene, point: Point, reach: f64) -> Option<&'a Line> {
+    pub(crate) fn nearest<'a>(&self, scene: &'a PeriodContents, point: Point, reach: f64) -> Option<&'a MessageLine> {
         let usual = usual(scene);
-        let far = |line: &&'a Line| {
+        let far = |line: &&'a MessageLine| {
             let (start, end) = self.segment(line, usual);
             distance(point, start, end)
         };
@@ -211,10 +211,10 @@ impl Chart {
 }
 
 /// Returns the average flight of the messages that arrived, in microseconds.
-pub(crate) fn usual(scene: &Scene) -> f64 {
+pub(crate) fn usual(scene: &PeriodContents) -> f64 {
     let flights = scene.lines.iter().filter_map(|line| match line.end {
-        End::Arrived(at) => Some(at.since(line.sent).as_micros() as f64),
-        End::Lost(..) | End::UnderWay(_) => None,
+        LineEnd::Arrived(at) => Some(at.since(line.sent).as_micros() as f64),
+        LineEnd::Lost(..) | LineEnd::UnderWay(_) => None,
     });
     let (sum, count) = flights.fold((0.0, 0.0), |(sum, count), flight| (sum + flight, count + 1.0));
     if count > 0.0 { (sum / count).max(1.0) } else { 10_000.0 }
@@ -293,7 +293,7 @@ mod tests {
         let timeline = fixture::settled(5);
         let chart = chart(Stretch::default().at(timeline.now()));
         let (from, to) = chart.stretch.bounds();
-        let scene = Scene::read(timeline.all_records(), &timeline.view(), from, to, 200_000);
+        let scene = PeriodContents::read(timeline.all_records(), &timeline.view(), from, to, 200_000);
         let usual = usual(&scene);
         assert!(scene.lines.len() > 20);
         for line in &scene.lines {

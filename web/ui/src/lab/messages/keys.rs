@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::facts::diagram::Line;
+use crate::facts::diagram::MessageLine;
 use crate::lab::messages::{Change, PAN, Seen, ZOOM};
 use crate::state::{PanelAction, Pointed, Selection, State};
 
@@ -44,7 +44,7 @@ pub(crate) fn press(event: &KeyboardEvent, seen: &Seen, state: &State, change: &
 
 /// Returns the message that was sent after the highlighted one, or before it. If no message is highlighted, returns the
 /// first or the last visible one.
-fn neighbour(seen: &Seen, pointed: Pointed, later: bool) -> Option<&Line> {
+fn neighbour(seen: &Seen, pointed: Pointed, later: bool) -> Option<&MessageLine> {
     let lines = &seen.scene.lines;
     let Pointed::Packet(id) = pointed else {
         let mut inside = lines.iter().filter(|line| line.sent >= seen.chart.stretch.bounds().0);

@@ -1,6 +1,6 @@
 //! All texts of the space-time diagram, and the choice of those that fit.
 //!
-//! Each text asks for a box. The boxes are granted in the order of their [`Kind`], and a text whose box is taken is
+//! Each text asks for a box. The boxes are granted in the order of their [`LabelKind`], and a text whose box is taken is
 //! left out. The painter squeezes a text that is wider than its box, so no font can make two of them overlap.
 
 use raftarium_sim::Order;
@@ -10,7 +10,7 @@ use raftarium_sim::{Address, ClientId};
 use crate::facts::diagram::MomentKind;
 use crate::facts::request::heard;
 use crate::lab::messages::chart::{Chart, SIDE};
-use crate::lab::messages::picture::Picture;
+use crate::lab::messages::picture::DiagramDrawing;
 
 /// The least distance between two texts in a line.
 const GAP: f64 = 4.0;
@@ -19,7 +19,7 @@ const PITCH_MIN: f64 = 16.0;
 
 /// The subject of a text. An earlier kind takes the place of a later one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+pub(super) enum LabelKind {
     LitName,
     Name,
     Time,
@@ -35,7 +35,7 @@ pub(super) enum Kind {
 /// A text with its box.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Label {
-    pub(super) kind: Kind,
+    pub(super) kind: LabelKind,
     pub(super) text: String,
     pub(super) left: f64,
     pub(super) width: f64,
@@ -51,7 +51,7 @@ pub(super) struct Font {
     letter: f64,
 }
 
-impl Kind {
+impl LabelKind {
     pub(super) const fn font(self) -> Font {
         let (css, height, letter) = match self {
             Self::LitName => ("700 12px system-ui, sans-serif", 12.0, 8.5),
@@ -66,7 +66,7 @@ impl Kind {
 }
 
 impl Label {
-    fn new(kind: Kind, text: String, left: f64, y: f64) -> Self {
+    fn new(kind: LabelKind, text: String, left: f64, y: f64) -> Self {
         Self { width: text.chars().count() as f64 * kind.font().letter, kind, text, left, y }
     }
 
@@ -86,7 +86,7 @@ impl Label {
 }
 
 /// Returns the texts to draw. None of them touches another one, or leaves the diagram.
-pub(super) fn placed(picture: &Picture<'_>) -> Vec<Label> {
+pub(super) fn placed(picture: &DiagramDrawing<'_>) -> Vec<Label> {
     let mut wanted = wanted(picture);
     wanted.retain(|label| label.left >= 0.0 && label.right() <= picture.chart.size.width);
     wanted.order_by_key(|label| label.kind);
@@ -100,13 +100,15 @@ pub(super) fn placed(picture: &Picture<'_>) -> Vec<Label> {
     placed
 }
 
-fn wanted(picture: &Picture<'_>) -> Vec<Label> {
+fn wanted(picture: &DiagramDrawing<'_>) -> Vec<Label> {
     let chart = &picture.chart;
     let mut labels = Vec::from_iter(names(picture));
 
     let (ticks, decimals) = chart.ticks();
     let below = chart.size.height - 8.0;
-    labels.extend(ticks.into_iter().map(|at| Label::new(Kind::Time, time(at, decimals), chart.x(at), below).centred()));
+    labels.extend(
+        ticks.into_iter().map(|at| Label::new(LabelKind::Time, time(at, decimals), chart.x(at), below).centred()),
+    );
 
     if !chart.is_thin() {
         chart.numbering.ids(chart.servers).for_each(|server| phases(picture, server, &mut labels));
@@ -118,12 +120,12 @@ fn wanted(picture: &Picture<'_>) -> Vec<Label> {
     labels
 }
 
-fn names(picture: &Picture<'_>) -> impl Iterator<Item = Label> {
+fn names(picture: &DiagramDrawing<'_>) -> impl Iterator<Item = Label> {
     let chart = &picture.chart;
     let servers = chart.numbering.ids(chart.servers).map(Address::Server);
     let clients = (1..=chart.clients as u32).map(|id| Address::Client(ClientId(id)));
     servers.chain(clients).map(|lane| {
-        let kind = if picture.lane == Some(lane) { Kind::LitName } else { Kind::Name };
+        let kind = if picture.lane == Some(lane) { LabelKind::LitName } else { LabelKind::Name };
         Label::new(kind, lane.to_string(), 2.0, picture.chart.y(lane))
     })
 }
@@ -139,19 +141,19 @@ fn time(at: Instant, decimals: usize) -> String {
 }
 
 /// Adds the outages of a server, and the terms in which it follows.
-fn phases(picture: &Picture<'_>, server: NodeId, labels: &mut Vec<Label>) {
+fn phases(picture: &DiagramDrawing<'_>, server: NodeId, labels: &mut Vec<Label>) {
     let y = picture.chart.y(Address::Server(server));
     let mut term = None;
     for span in picture.spans(server) {
         let (phase, start, end) = (span.phase, span.start, span.end);
         let is_new = term.replace(phase.term).map_or(start > SIDE, |before| before != phase.term);
         let label = match phase.role {
-            None => Label::new(Kind::Outage, "crashed".to_owned(), f64::midpoint(start, end), y).centred(),
+            None => Label::new(LabelKind::Outage, "crashed".to_owned(), f64::midpoint(start, end), y).centred(),
             Some(_) if phase.paused => {
-                Label::new(Kind::Outage, "paused".to_owned(), f64::midpoint(start, end), y).centred()
+                Label::new(LabelKind::Outage, "paused".to_owned(), f64::midpoint(start, end), y).centred()
             }
             Some(Role::Follower) if is_new => {
-                Label::new(Kind::FollowerTerm, format!("t{}", phase.term), start + 8.0, y - 8.0)
+                Label::new(LabelKind::FollowerTerm, format!("t{}", phase.term), start + 8.0, y - 8.0)
             }
             Some(_) => continue,
         };
@@ -160,12 +162,12 @@ fn phases(picture: &Picture<'_>, server: NodeId, labels: &mut Vec<Label>) {
 }
 
 /// Returns the term above the mark of each election and of each victory.
-fn elections(picture: &Picture<'_>) -> impl Iterator<Item = Label> {
+fn elections(picture: &DiagramDrawing<'_>) -> impl Iterator<Item = Label> {
     let chart: &Chart = &picture.chart;
     picture.scene.moments.iter().filter_map(|moment| {
         let (kind, term) = match moment.kind {
-            MomentKind::Leader(term) => (Kind::Leader, term),
-            MomentKind::Election(term) => (Kind::Election, term),
+            MomentKind::Leader(term) => (LabelKind::Leader, term),
+            MomentKind::Election(term) => (LabelKind::Election, term),
             MomentKind::Commit(_) | MomentKind::Crash | MomentKind::Start => return None,
         };
         let y = chart.y(Address::Server(moment.server)) - chart.mark() - 6.0;
@@ -175,10 +177,10 @@ fn elections(picture: &Picture<'_>) -> impl Iterator<Item = Label> {
 }
 
 /// Returns the requests that fit into their bars.
-fn requests(picture: &Picture<'_>) -> impl Iterator<Item = Label> {
+fn requests(picture: &DiagramDrawing<'_>) -> impl Iterator<Item = Label> {
     picture.calls().filter_map(|call| {
         let (kind, verdict) =
-            if call.is_wrong { (Kind::WrongRequest, "not linearizable: ") } else { (Kind::Request, "") };
+            if call.is_wrong { (LabelKind::WrongRequest, "not linearizable: ") } else { (LabelKind::Request, "") };
         let label = Label::new(kind, format!("{verdict}{}", heard(call.request)), call.start.max(SIDE) + 5.0, call.y);
         (label.right() + 3.0 < call.end).then_some(label)
     })
@@ -190,7 +192,7 @@ mod tests {
     use raftarium_sim::{Command, Op, Setup};
 
     use super::*;
-    use crate::facts::diagram::Scene;
+    use crate::facts::diagram::PeriodContents;
     use crate::facts::names::leader;
     use crate::facts::numbering::Numbering;
     use crate::fixture;
@@ -215,12 +217,12 @@ mod tests {
     }
 
     /// Calls `look` with the diagram of a stretch of time.
-    fn with_picture(state: &State, stretch: Stretch, sizes: &[Size], mut look: impl FnMut(&Picture<'_>)) {
+    fn with_picture(state: &State, stretch: Stretch, sizes: &[Size], mut look: impl FnMut(&DiagramDrawing<'_>)) {
         let (view, (from, to)) = (&state.run.view, stretch.bounds());
-        let scene = Scene::read(&state.run.all_records(), view, from, to, state.run.longest_flight);
+        let scene = PeriodContents::read(&state.run.all_records(), view, from, to, state.run.longest_flight);
         let (servers, clients) = (view.servers.len(), state.run.setup.clients as usize);
         for &size in sizes {
-            look(&Picture {
+            look(&DiagramDrawing {
                 chart: Chart { size, stretch, numbering: Numbering::default(), servers, clients },
                 scene: &scene,
                 lives: &state.run.digest.lives,
@@ -264,7 +266,7 @@ mod tests {
                     let (labels, size) = (placed(picture), picture.chart.size);
                     assert_eq!(overlaps(&labels), 0, "seed {seed}, zoom {zoom}, {size:?}: {labels:?}");
                     assert!(labels.iter().all(|label| (5.0..=size.height - 5.0).contains(&label.y)), "{labels:?}");
-                    assert_eq!((labels[0].kind, labels[0].text.as_str()), (Kind::LitName, "S2"));
+                    assert_eq!((labels[0].kind, labels[0].text.as_str()), (LabelKind::LitName, "S2"));
 
                     conflicts += overlaps(&wanted(picture));
                     kinds.extend(labels.iter().map(|label| label.kind));
@@ -273,10 +275,17 @@ mod tests {
         }
 
         assert!(conflicts > 1_000, "only {conflicts} labels have competed");
-        for kind in [Kind::Time, Kind::Leader, Kind::Election, Kind::Request, Kind::Outage, Kind::FollowerTerm] {
+        for kind in [
+            LabelKind::Time,
+            LabelKind::Leader,
+            LabelKind::Election,
+            LabelKind::Request,
+            LabelKind::Outage,
+            LabelKind::FollowerTerm,
+        ] {
             assert!(kinds.contains(&kind), "{kind:?}");
         }
-        for Font { css, height, .. } in kinds.into_iter().map(Kind::font) {
+        for Font { css, height, .. } in kinds.into_iter().map(LabelKind::font) {
             assert!(height >= 11.0 && css.contains(&format!("{height}px")), "{css}");
         }
     }
@@ -287,7 +296,7 @@ mod tests {
         let term = format!("term {}", leader(&state.run.view).expect("the first election has a winner").term);
         with_picture(&state, Stretch::default(), &[Size { width: 430.0, height: 222.0 }], |picture| {
             let terms = placed(picture).into_iter().filter(|label| label.text == term);
-            assert_eq!(Vec::from_iter(terms.map(|label| label.kind)), [Kind::Leader]);
+            assert_eq!(Vec::from_iter(terms.map(|label| label.kind)), [LabelKind::Leader]);
         });
     }
 }

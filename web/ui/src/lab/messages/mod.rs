@@ -17,7 +17,7 @@ use yew::prelude::*;
 use crate::browser::shape::shape;
 use crate::browser::size::use_size;
 use crate::common::pointing::SPEAKS_FOR_ITSELF;
-use crate::facts::diagram::{Scene, line_words, summary};
+use crate::facts::diagram::{PeriodContents, line_words, summary};
 use crate::facts::numbering::Numbering;
 use crate::lab::messages::canvas::Canvas;
 use crate::lab::messages::chart::{Chart, Stretch};
@@ -45,7 +45,7 @@ pub(crate) struct Seen {
     chart: Chart,
     /// The size of a unit, in pixels.
     unit: f64,
-    scene: Rc<Scene>,
+    scene: Rc<PeriodContents>,
 }
 
 impl Seen {
@@ -75,7 +75,7 @@ pub(crate) fn SpaceTime(props: &Props) -> Html {
         Chart { size: Size { width, height }, stretch: stretch.at(state.playback.now), numbering, servers, clients };
     let (from, to) = chart.stretch.bounds();
     let scene = use_memo((from, to, state.run.view.hash, state.run.view.step, state.playback.end), |_| {
-        Rc::new(Scene::read(&state.run.all_records(), &state.run.view, from, to, state.run.longest_flight))
+        Rc::new(PeriodContents::read(&state.run.all_records(), &state.run.view, from, to, state.run.longest_flight))
     });
     let scene = Rc::clone(&scene);
     let seen = Seen { chart, unit, scene: Rc::clone(&scene) };
@@ -147,7 +147,7 @@ pub(crate) enum Change {
 
 /// Returns the highlighted messages: the one under the pointer, or the selected one. For a log entry, returns the
 /// messages that carried it.
-fn lit(state: &State, scene: &Scene) -> Vec<PacketId> {
+fn lit(state: &State, scene: &PeriodContents) -> Vec<PacketId> {
     match (state.panels.pointed, state.panels.selection) {
         (Pointed::Packet(id), _) => vec![id],
         (Pointed::Entry(entry), _) | (Pointed::Nothing, Selection::Entry(entry)) => {

@@ -7,12 +7,12 @@ use raftarium_sim::core::{NodeId, Role, Term};
 use raftarium_sim::{Address, ClientId, PacketKind};
 use web_sys::CanvasRenderingContext2d;
 
-use crate::facts::diagram::{End, MomentKind};
+use crate::facts::diagram::{LineEnd, MomentKind};
 use crate::facts::lives::Phase;
 use crate::facts::request::{Standing, standing};
 use crate::lab::messages::chart::{Chart, SIDE, usual};
-use crate::lab::messages::labels::{Kind, placed};
-use crate::lab::messages::picture::{Call, Picture};
+use crate::lab::messages::labels::{LabelKind, placed};
+use crate::lab::messages::picture::{Call, DiagramDrawing};
 use crate::picture::ring::packet::{Shape, glyph};
 use crate::picture::ring::paint::Palette;
 use crate::widgets::geometry::Point;
@@ -27,7 +27,7 @@ pub(crate) struct Colours<'a> {
 }
 
 /// Draws the visible stretch of time.
-pub(crate) fn paint(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
+pub(crate) fn paint(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>) {
     let chart = &picture.chart;
     axis(context, colours, chart);
 
@@ -79,7 +79,7 @@ fn axis(context: &CanvasRenderingContext2d, colours: &Colours<'_>, chart: &Chart
 }
 
 /// Draws a server's lane. The line is thick for a leader, dashed for a candidate, and dotted while the server is down.
-fn life(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>, server: NodeId) {
+fn life(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>, server: NodeId) {
     let chart = &picture.chart;
     let y = chart.y(Address::Server(server));
     for span in picture.spans(server).iter().filter(|span| span.end - span.start >= 0.3) {
@@ -121,7 +121,7 @@ fn dashes(context: &CanvasRenderingContext2d, dash: &[f64]) {
 }
 
 /// Draws each disk write as a small bar under the lane, from its start until it is durable.
-fn writes(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
+fn writes(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>) {
     let chart = &picture.chart;
     let drop = (chart.pitch() * 0.28).clamp(2.0, 8.0);
     context.set_fill_style_str(colours.palette.line());
@@ -174,7 +174,7 @@ struct Drawn {
 /// The colour of client messages, which have no term.
 const CLIENT: usize = Palette::ACCENT;
 
-fn messages(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
+fn messages(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>) {
     let (chart, scene) = (&picture.chart, picture.scene);
     let usual = usual(scene);
     let touches = |of: Address| picture.lane.is_none_or(|lane| lane == of);
@@ -185,7 +185,7 @@ fn messages(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: 
         let lit = picture.lit.contains(&line.id);
         let back = if picture.lit.is_empty() { !touches(line.from) && !touches(line.to) } else { !lit };
         let colour = line.what.term.map_or(CLIENT, term::colour);
-        let lost = matches!(line.end, End::Lost(..));
+        let lost = matches!(line.end, LineEnd::Lost(..));
         let stroke = Stroke { back, colour, style: Style::of(line.what.kind) };
         drawn.push(Drawn { stroke, start, end, hollow: glyph.hollow, crossed: glyph.crossed, lost, lit });
     }
@@ -268,7 +268,7 @@ fn cross(context: &CanvasRenderingContext2d, at: Point, size: f64, colour: &str,
 }
 
 /// Marks elections, leaders, commits, crashes and starts on the lanes. A broken rule is a line across all lanes.
-fn moments(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
+fn moments(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>) {
     let chart = &picture.chart;
     let size = chart.mark();
     for moment in &picture.scene.moments {
@@ -330,7 +330,7 @@ fn diamond(context: &CanvasRenderingContext2d, colours: &Colours<'_>, at: Point,
 }
 
 /// Draws the lanes of the clients, and each request as a bar.
-fn calls(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
+fn calls(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>) {
     let chart = &picture.chart;
     context.set_stroke_style_str(colours.palette.line());
     context.set_line_width(1.0);
@@ -363,7 +363,7 @@ fn calls(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Pi
 }
 
 /// Fades the future, and draws a line at the current time.
-fn veil(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
+fn veil(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>) {
     let chart = &picture.chart;
     let x = chart.x(picture.now);
     context.set_global_alpha(0.6);
@@ -379,7 +379,7 @@ fn veil(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Pic
 }
 
 /// Writes all texts. A rim in the colour of the ground keeps them legible where lines cross them.
-fn labels(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &Picture<'_>) {
+fn labels(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &DiagramDrawing<'_>) {
     context.set_text_baseline("middle");
     context.set_line_join("round");
     context.set_line_width(3.0);
@@ -387,14 +387,14 @@ fn labels(context: &CanvasRenderingContext2d, colours: &Colours<'_>, picture: &P
 
     for group in placed(picture).chunk_by(|one, other| one.kind == other.kind) {
         let kind = group[0].kind;
-        let is_centred = matches!(kind, Kind::Time | Kind::Leader | Kind::Election | Kind::Outage);
+        let is_centred = matches!(kind, LabelKind::Time | LabelKind::Leader | LabelKind::Election | LabelKind::Outage);
         context.set_font(kind.font().css);
         context.set_text_align(if is_centred { "center" } else { "left" });
-        context.set_fill_style_str(if kind == Kind::LitName { colours.palette.accent() } else { colours.ink });
+        context.set_fill_style_str(if kind == LabelKind::LitName { colours.palette.accent() } else { colours.ink });
 
         for label in group {
             let x = label.left + if is_centred { label.width / 2.0 } else { 0.0 };
-            if kind > Kind::Time {
+            if kind > LabelKind::Time {
                 let _ = context.stroke_text_with_max_width(&label.text, x, label.y, label.width);
             }
             let _ = context.fill_text_with_max_width(&label.text, x, label.y, label.width);

@@ -3,14 +3,14 @@
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::{Address, PacketId, Request, RequestStatus};
 
-use crate::facts::diagram::Scene;
+use crate::facts::diagram::PeriodContents;
 use crate::facts::lives::{Lives, Phase};
 use crate::lab::messages::chart::Chart;
 
 /// The data to draw.
-pub(crate) struct Picture<'a> {
+pub(crate) struct DiagramDrawing<'a> {
     pub(crate) chart: Chart,
-    pub(crate) scene: &'a Scene,
+    pub(crate) scene: &'a PeriodContents,
     pub(crate) lives: &'a Lives,
     pub(crate) requests: &'a [Request],
     pub(crate) wrong: Option<u32>,
@@ -38,7 +38,7 @@ pub(super) struct Call<'a> {
     pub(super) is_wrong: bool,
 }
 
-impl Picture<'_> {
+impl DiagramDrawing<'_> {
     /// Returns the visible phases of a server.
     pub(super) fn spans(&self, server: NodeId) -> Vec<Span> {
         let (from, to) = self.chart.stretch.bounds();

@@ -4,7 +4,7 @@ use raftarium_sim::{Op, ReadBy, Retries};
 
 /// The operations to choose from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
-pub(crate) enum Asked {
+pub(crate) enum OpChoice {
     #[default]
     Put,
     Get,
@@ -16,7 +16,7 @@ pub(crate) enum Asked {
     ReadNothing,
 }
 
-impl Asked {
+impl OpChoice {
     /// All operations, in display order.
     pub(crate) const ALL: [Self; 8] = [
         Self::Put,
@@ -110,18 +110,18 @@ mod tests {
 
     #[test]
     fn every_operation_is_found_by_its_name() {
-        for asked in Asked::ALL {
-            assert_eq!(Asked::from_name(asked.name()), Some(asked));
+        for asked in OpChoice::ALL {
+            assert_eq!(OpChoice::from_name(asked.name()), Some(asked));
             assert!(asked.op("x", "1", "2").is_ok_and(|op| op.check().is_ok()), "{asked:?}");
         }
-        assert_eq!(Asked::from_name("steal"), None);
+        assert_eq!(OpChoice::from_name("steal"), None);
     }
 
     #[test]
     fn an_empty_expectation_means_no_value_and_only_numbers_are_added() {
-        let op = Asked::CompareAndSet.op("x", "", "2");
+        let op = OpChoice::CompareAndSet.op("x", "", "2");
         assert_eq!(op, Ok(Op::CompareAndSet { key: "x".into(), expected: None, value: "2".into() }));
-        assert_eq!(Asked::Increment.op("x", "", "-3"), Ok(Op::Increment { key: "x".into(), by: -3 }));
-        assert!(Asked::Increment.op("x", "", "one").is_err_and(|error| error.contains("“one”")));
+        assert_eq!(OpChoice::Increment.op("x", "", "-3"), Ok(Op::Increment { key: "x".into(), by: -3 }));
+        assert!(OpChoice::Increment.op("x", "", "one").is_err_and(|error| error.contains("“one”")));
     }
 }

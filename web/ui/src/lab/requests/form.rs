@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::focus;
 use crate::facts::clients::{first_free, waiting};
-use crate::lab::requests::ask::{Asked, RETRIES};
+use crate::lab::requests::ask::{OpChoice, RETRIES};
 use crate::state::{About, NoticeAction, RunAction, latest, use_dispatch};
 use crate::widgets::choice::Choice;
 
@@ -29,7 +29,7 @@ pub(crate) struct Props {
 struct Filled {
     client: Option<ClientId>,
     server: Option<NodeId>,
-    asked: Asked,
+    asked: OpChoice,
     key: String,
     /// Only for compare and set. Empty means that the key must have no value.
     expected: String,
@@ -41,7 +41,7 @@ struct Filled {
 impl Default for Filled {
     fn default() -> Self {
         let (key, expected, value) = ("x".to_owned(), String::new(), "1".to_owned());
-        Self { client: None, server: None, asked: Asked::Put, key, expected, value, retries: None }
+        Self { client: None, server: None, asked: OpChoice::Put, key, expected, value, retries: None }
     }
 }
 
@@ -73,7 +73,7 @@ pub(crate) fn AskForm(props: &Props) -> Html {
                 Err(why) => NoticeAction::ShowError(About::Command, why).into(),
             });
             // After a successful put, suggest another value, so that the next entry looks different.
-            if let (true, Asked::Put, Ok(number)) = (taken, filled.asked, filled.value.parse::<u32>()) {
+            if let (true, OpChoice::Put, Ok(number)) = (taken, filled.asked, filled.value.parse::<u32>()) {
                 filled.set(Filled { value: number.wrapping_add(1).to_string(), ..(*filled).clone() });
             }
         })
@@ -109,11 +109,11 @@ pub(crate) fn AskForm(props: &Props) -> Html {
                 label="Operation"
                 title={filled.asked.says()}
                 value={filled.asked.name()}
-                options={Asked::ALL.map(|asked| (asked.name().into(), asked.name().into())).to_vec()}
-                onchoose={on_choose(|filled, text| filled.asked = Asked::from_name(&text).unwrap_or_default())}
+                options={OpChoice::ALL.map(|asked| (asked.name().into(), asked.name().into())).to_vec()}
+                onchoose={on_choose(|filled, text| filled.asked = OpChoice::from_name(&text).unwrap_or_default())}
             />
             { text("Key", Some("ask-key"), &filled.key, |filled, text| filled.key = text) }
-            if filled.asked == Asked::CompareAndSet {
+            if filled.asked == OpChoice::CompareAndSet {
                 <span aria-hidden="true">{ "from" }</span>
                 { text("Expected", None, &filled.expected, |filled, text| filled.expected = text) }
             }

@@ -8,18 +8,18 @@ use crate::state::panels::{OpenReason, ReasonPlace};
 use crate::state::{Action, Dispatch, PanelAction, latest, use_dispatch};
 
 /// The reasons in one part of the page.
-pub(super) struct Asked {
+pub(super) struct OpenReasons {
     open: Option<OpenReason>,
     place: ReasonPlace,
     dispatch: Dispatch,
 }
 
 #[hook]
-pub(super) fn use_asked(open: Option<OpenReason>, place: ReasonPlace) -> Asked {
-    Asked { open, place, dispatch: use_dispatch() }
+pub(super) fn use_asked(open: Option<OpenReason>, place: ReasonPlace) -> OpenReasons {
+    OpenReasons { open, place, dispatch: use_dispatch() }
 }
 
-impl Asked {
+impl OpenReasons {
     const fn reason_for(&self, line: &Line) -> OpenReason {
         OpenReason { began: line.began, place: self.place }
     }

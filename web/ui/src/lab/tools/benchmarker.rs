@@ -11,8 +11,8 @@ use yew::prelude::*;
 use crate::facts::aims::Aim;
 use crate::facts::clients::from_free_client;
 use crate::lab::tools::operate::calculate::Calculate;
-use crate::lab::tools::operate::task::{Cluster, Kind};
-use crate::lab::tools::task::{Actions, Outcome, Task, leader};
+use crate::lab::tools::operate::task::{CalculationKind, ClusterSpeed};
+use crate::lab::tools::task::{Actions, Task, TaskStatus, leader};
 use crate::state::{Dispatch, RunAction, State};
 
 /// The number of writes in a load. At the default speed, they take some seconds.
@@ -25,11 +25,11 @@ pub(super) const IN_TURN: Task =
 pub(super) const AT_ONCE: Task = Task { name: "Send 10 writes at once", stages: &[|state| load(state, OVERLAPPING)] };
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
-    let in_turn = outcome(state, Pace::Answered).unwrap_or(Outcome::Ahead("Each write waits for the previous one."));
-    let at_once = outcome(state, OVERLAPPING).unwrap_or(Outcome::Ahead("Is it faster if the writes overlap?"));
+    let in_turn = outcome(state, Pace::Answered).unwrap_or(TaskStatus::Ahead("Each write waits for the previous one."));
+    let at_once = outcome(state, OVERLAPPING).unwrap_or(TaskStatus::Ahead("Is it faster if the writes overlap?"));
 
     // A chart disappears when a run with another cluster opens.
-    let cluster = format!("{:?}", Cluster::of(&state.run.setup));
+    let cluster = format!("{:?}", ClusterSpeed::of(&state.run.setup));
     html! {
         <>
             <p>{ "It measures the speed of writes and elections, in simulated time." }</p>
@@ -38,8 +38,8 @@ pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
             { AT_ONCE.button(dispatch) }
             { at_once.view() }
             <h3>{ "Charts for a cluster like this one" }</h3>
-            <Calculate key={format!("writes of {cluster}")} name="Writes" says="Writes per second, and their latency." kind={Kind::Load} />
-            <Calculate key={format!("elections of {cluster}")} name="Elections" says="Good timeouts for this network." kind={Kind::Elections} />
+            <Calculate key={format!("writes of {cluster}")} name="Writes" says="Writes per second, and their latency." kind={CalculationKind::Load} />
+            <Calculate key={format!("elections of {cluster}")} name="Elections" says="Good timeouts for this network." kind={CalculationKind::Elections} />
         </>
     }
 }
@@ -57,7 +57,7 @@ fn load(state: &State, pace: Pace) -> Actions {
 }
 
 /// Measures the last load with this pace. `None` if the run has none so far.
-fn outcome(state: &State, pace: Pace) -> Option<Outcome> {
+fn outcome(state: &State, pace: Pace) -> Option<TaskStatus> {
     let commands = state.commands_so_far();
     let (begun, client, ops) = commands.iter().rev().find_map(|timed| match &timed.command {
         Command::Requests { client, ops, pace: its, .. } if *its == pace => Some((timed.at, *client, ops)),
@@ -74,11 +74,11 @@ fn outcome(state: &State, pace: Pace) -> Option<Outcome> {
     let (confirmed, all) = (sent.iter().filter_map(|request| confirmed_at(request)).count(), ops.len());
     let is_open = sent.len() < all || sent.iter().any(|request| request.status == RequestStatus::Waiting);
     Some(if confirmed == all {
-        Outcome::Good(speed(begun, &sent))
+        TaskStatus::Good(speed(begun, &sent))
     } else if is_open && gives_up.is_none() {
-        Outcome::Running(format!("{confirmed} of {all} writes are confirmed."))
+        TaskStatus::Running(format!("{confirmed} of {all} writes are confirmed."))
     } else {
-        Outcome::Bad(format!("Only {confirmed} of {all} writes were confirmed."))
+        TaskStatus::Bad(format!("Only {confirmed} of {all} writes were confirmed."))
     })
 }
 
@@ -110,7 +110,7 @@ mod tests {
     use crate::lab::tools::task::testing::{cluster, done};
 
     fn per_second(state: &State, pace: Pace) -> u64 {
-        let Some(Outcome::Good(says)) = outcome(state, pace) else { panic!("{:?}", outcome(state, pace)) };
+        let Some(TaskStatus::Good(says)) = outcome(state, pace) else { panic!("{:?}", outcome(state, pace)) };
         let number = says.split(": ").nth(1).and_then(|rest| rest.split(' ').next());
         number.and_then(|number| number.parse().ok()).expect("a throughput")
     }
@@ -131,9 +131,12 @@ mod tests {
     #[test]
     fn a_load_without_a_majority_gets_no_speed() {
         let state = done(after(cluster(5), [at(1_000), crash(3), crash(4), crash(5)]), AT_ONCE);
-        assert_eq!(outcome(&state, OVERLAPPING), Some(Outcome::Running("0 of 10 writes are confirmed.".to_owned())));
+        assert_eq!(outcome(&state, OVERLAPPING), Some(TaskStatus::Running("0 of 10 writes are confirmed.".to_owned())));
 
         let state = after(state, [at(20_000)]);
-        assert_eq!(outcome(&state, OVERLAPPING), Some(Outcome::Bad("Only 0 of 10 writes were confirmed.".to_owned())));
+        assert_eq!(
+            outcome(&state, OVERLAPPING),
+            Some(TaskStatus::Bad("Only 0 of 10 writes were confirmed.".to_owned()))
+        );
     }
 }

@@ -4,38 +4,38 @@ use raftarium_sim::View;
 use raftarium_sim::core::quorum::majority;
 use raftarium_sim::ops::Agreement;
 
-use crate::lab::tools::task::Outcome;
+use crate::lab::tools::task::TaskStatus;
 use crate::state::Operating;
 use crate::state::lab::tools::Progress;
 use crate::state::lab::tools::consistency::LogConflict;
 
-pub(super) fn health(operating: &Operating) -> Outcome {
+pub(super) fn health(operating: &Operating) -> TaskStatus {
     if let Progress::Refused(error) = &operating.progress {
         // The result stays on the screen after its cause has ended.
-        return Outcome::Bad(format!("Refused when you asked. The reason at that time: {error}."));
+        return TaskStatus::Bad(format!("Refused when you asked. The reason at that time: {error}."));
     }
-    let Some(status) = &operating.before else { return Outcome::Ahead("Would a majority be left?") };
+    let Some(status) = &operating.before else { return TaskStatus::Ahead("Would a majority be left?") };
 
     let voters = status.membership.voters();
     let reachable = voters.iter().filter(|id| status.reaches(**id)).count();
     let all = voters.len();
-    Outcome::Good(format!("Passed: {reachable} of {all} voters were reachable, and writes need {}.", majority(all)))
+    TaskStatus::Good(format!("Passed: {reachable} of {all} voters were reachable, and writes need {}.", majority(all)))
 }
 
-pub(super) fn consistency(operating: &Operating, view: &View) -> Outcome {
+pub(super) fn consistency(operating: &Operating, view: &View) -> TaskStatus {
     let Progress::Done(result) = &operating.progress else {
-        return Outcome::Ahead("Do the logs and the data agree?");
+        return TaskStatus::Ahead("Do the logs and the data agree?");
     };
 
     // The result stays on the screen, so it must not vouch for a log that is forged later.
     if let Some(LogConflict { index, holder, witness }) = result.conflict.or_else(|| LogConflict::find(view)) {
-        return Outcome::Bad(format!("Failed: entry {index} of {holder} contradicts the log of {witness}."));
+        return TaskStatus::Bad(format!("Failed: entry {index} of {holder} contradicts the log of {witness}."));
     }
     match &result.data {
         Agreement::Same => {
-            Outcome::Good("Passed: the logs agree, and all running members had the same data.".to_owned())
+            TaskStatus::Good("Passed: the logs agree, and all running members had the same data.".to_owned())
         }
-        Agreement::Different(..) => Outcome::Bad(format!("Failed: {}", result.data)),
-        Agreement::CannotTell(_) => Outcome::Bad(result.data.to_string()),
+        Agreement::Different(..) => TaskStatus::Bad(format!("Failed: {}", result.data)),
+        Agreement::CannotTell(_) => TaskStatus::Bad(result.data.to_string()),
     }
 }

@@ -12,7 +12,7 @@ use crate::facts::aims::{Aim, NO_SELLERS, sellers};
 use crate::facts::clients;
 use crate::lab::actions::first::split;
 use crate::lab::actions::verbs::scene::with_scene;
-use crate::lab::tools::task::{Actions, NO_FOLLOWER, Outcome, Task, followers, leader};
+use crate::lab::tools::task::{Actions, NO_FOLLOWER, Task, TaskStatus, followers, leader};
 use crate::lab::tools::tickets::{left_in_cluster, purchase, sales, waiting};
 use crate::state::{Dispatch, RunAction, State};
 use crate::widgets::count;
@@ -83,13 +83,13 @@ fn sale(server: &ServerView, from: Tickets, left: u64) -> Option<Command> {
     Some(Command::ChangeLocally { server: server.id, change: LocalChange::Sell { from, count } })
 }
 
-fn outcome(view: &View) -> Outcome {
+fn outcome(view: &View) -> TaskStatus {
     let merged = &view.merged;
     let by_raft = i64::from(TICKETS) - left_in_cluster(view);
     let counter = i64::from(TICKETS) - merged.unsold;
     let shares = u64::from(TICKETS) - merged.unsold_shares;
     if counter == 0 && shares == 0 {
-        return Outcome::Ahead("Six buyers on each side want one of ten tickets. Each tries Raft and two CRDTs.");
+        return TaskStatus::Ahead("Six buyers on each side want one of ten tickets. Each tries Raft and two CRDTs.");
     }
 
     let knows_all = |server: &&ServerView| {
@@ -101,10 +101,10 @@ fn outcome(view: &View) -> Outcome {
 
     let says = match informed {
         0 => format!("{sold} No server knows all sales.{raft}"),
-        _ if informed < all => return Outcome::Running(format!("{informed} of {all} servers know all sales.")),
+        _ if informed < all => return TaskStatus::Running(format!("{informed} of {all} servers know all sales.")),
         _ => format!("All copies have merged. {sold}{raft}"),
     };
-    if merged.unsold < 0 { Outcome::Bad(says) } else { Outcome::Good(says) }
+    if merged.unsold < 0 { TaskStatus::Bad(says) } else { TaskStatus::Good(says) }
 }
 
 /// Tells what becomes of the buyers that Raft doesn't serve. They stay with their server, as those of the CRDTs do.
@@ -167,7 +167,7 @@ mod tests {
         let merged = done(done(cluster(5), SELL), MERGE);
         let says = "All copies have merged. Raft sold 6 of 10 tickets, the counter 12, and the shares 4. \
             Raft turned away 6 buyers at a server that was not the leader. They must try again.";
-        assert_eq!(outcome(&merged.run.view), Outcome::Bad(says.to_owned()));
+        assert_eq!(outcome(&merged.run.view), TaskStatus::Bad(says.to_owned()));
 
         let again = done(done(merged, SELL), MERGE);
         let view = &again.run.view;

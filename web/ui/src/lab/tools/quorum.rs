@@ -12,7 +12,7 @@ use crate::facts::aims::Aim;
 use crate::lab::margin::MarginAdvice;
 use crate::lab::tools::checks::{consistency, health};
 use crate::lab::tools::operate::Plans;
-use crate::lab::tools::task::{Actions, Outcome, Task, followers, leader, operator_is_free};
+use crate::lab::tools::task::{Actions, Task, TaskStatus, followers, leader, operator_is_free};
 use crate::state::lab::tools::{Order, PATIENCE, Progress, cluster_status};
 use crate::state::{Dispatch, Operating, RunAction, State};
 use crate::widgets::{count, list};
@@ -90,21 +90,23 @@ fn weaken(state: &State) -> Actions {
     Ok(vec![RunAction::Aim(Aim::Followers, crashes.collect()).into()])
 }
 
-fn outcome(state: &State) -> Outcome {
+fn outcome(state: &State) -> TaskStatus {
     let operating = &Operating::of(&state.run);
     let steps = operating.taken.len();
     match (&operating.progress, operating.taken.last()) {
         (Progress::Done(_), _) => {
-            Outcome::Good(format!("{} That took {}.", changes(operating), count(steps as u64, "step", "steps")))
+            TaskStatus::Good(format!("{} That took {}.", changes(operating), count(steps as u64, "step", "steps")))
         }
-        (Progress::Idle | Progress::Refused(_), Some((_, step))) => Outcome::Running(format!("Stopped after: {step}.")),
+        (Progress::Idle | Progress::Refused(_), Some((_, step))) => {
+            TaskStatus::Running(format!("Stopped after: {step}."))
+        }
         // A damaged server may never get the log.
         (_, Some((since, step))) if state.playback.now.since(*since) > PATIENCE => {
-            Outcome::Bad(format!("This step takes longer than {} s: {step}.", PATIENCE.as_secs()))
+            TaskStatus::Bad(format!("This step takes longer than {} s: {step}.", PATIENCE.as_secs()))
         }
-        (_, Some((_, step))) => Outcome::Running(format!("Now: {step}.")),
-        (Progress::OneStep | Progress::AllSteps, None) => Outcome::Running("The plan begins.".to_owned()),
-        (Progress::Idle | Progress::Refused(_), None) => Outcome::Ahead("It has not begun."),
+        (_, Some((_, step))) => TaskStatus::Running(format!("Now: {step}.")),
+        (Progress::OneStep | Progress::AllSteps, None) => TaskStatus::Running("The plan begins.".to_owned()),
+        (Progress::Idle | Progress::Refused(_), None) => TaskStatus::Ahead("It has not begun."),
     }
 }
 
@@ -154,7 +156,7 @@ mod tests {
         request(ClientId(1), Op::Put { key: "x".into(), value: value.to_string() })
     }
 
-    fn consistency_of(state: &State) -> Outcome {
+    fn consistency_of(state: &State) -> TaskStatus {
         consistency(&Operating::of(&state.run), &state.run.view)
     }
 
@@ -163,9 +165,9 @@ mod tests {
         for task in [RESTART, REPLACE] {
             let state = done(commanded(after(cluster(5), [at(1_000)]), write(1)), task);
 
-            let passed = Outcome::Good("Passed: 5 of 5 voters were reachable, and writes need 3.".to_owned());
+            let passed = TaskStatus::Good("Passed: 5 of 5 voters were reachable, and writes need 3.".to_owned());
             assert_eq!(health(&Operating::of(&state.run)), passed);
-            assert!(matches!(consistency_of(&state), Outcome::Good(_)), "{}", task.name);
+            assert!(matches!(consistency_of(&state), TaskStatus::Good(_)), "{}", task.name);
             assert!(state.run.view.servers.iter().all(|server| server.state.len() == 1));
             assert_eq!(state.run.view.servers.iter().map(|server| server.boots).sum::<u64>(), 6);
         }
@@ -178,7 +180,7 @@ mod tests {
 
             let operating = Operating::of(&state.run);
             assert!(matches!(operating.progress, Progress::Refused(PlanError::WouldStop { .. })), "{operating:?}");
-            assert!(matches!(health(&operating), Outcome::Bad(_)));
+            assert!(matches!(health(&operating), TaskStatus::Bad(_)));
             let running = state.run.view.servers.iter().filter(|server| server.role.is_some() && server.boots == 1);
             assert_eq!(running.count(), majority(servers as usize));
         }
@@ -187,7 +189,7 @@ mod tests {
     /// Without a write, the leader has no entry at the forged index. The second write replaces the forged value.
     #[test]
     fn a_forged_entry_fails_the_consistency_check_whatever_the_data_is() {
-        let failed = Outcome::Bad("Failed: entry 2 of S2 contradicts the log of S1.".to_owned());
+        let failed = TaskStatus::Bad("Failed: entry 2 of S2 contradicts the log of S1.".to_owned());
         for task in [RESTART, REPLACE] {
             for writes in 0..=2 {
                 let forged = commanded(after(cluster(5), [at(1_000)]), FORGE);
@@ -204,7 +206,7 @@ mod tests {
     fn a_new_server_replaces_an_old_one_in_clusters_of_all_sizes() {
         for servers in [1, 2, 3, 5, 7] {
             let state = done(cluster(servers), REPLACE);
-            let Outcome::Good(says) = outcome(&state) else { panic!("{:?}", Operating::of(&state.run)) };
+            let TaskStatus::Good(says) = outcome(&state) else { panic!("{:?}", Operating::of(&state.run)) };
 
             let members = state.run.view.status().membership;
             let left = (1..=servers.into()).map(NodeId).find(|id| !members.has(*id)).expect("a server has left");
@@ -216,7 +218,7 @@ mod tests {
     #[test]
     fn a_dead_server_is_replaced_first() {
         let state = done(after(cluster(5), [crash(2)]), REPLACE);
-        assert_eq!(outcome(&state), Outcome::Good("S6 replaced S2. That took 3 steps.".to_owned()));
+        assert_eq!(outcome(&state), TaskStatus::Good("S6 replaced S2. That took 3 steps.".to_owned()));
     }
 
     #[test]
@@ -235,7 +237,7 @@ mod tests {
     fn a_refusal_counts_one_voter_in_the_singular() {
         let refused = "Refused when you asked. The reason at that time: writes would stop: during the plan, only 1 voter \
              could be reached, but the cluster needs 2.";
-        assert_eq!(health(&Operating::of(&done(cluster(3), WEAKEN).run)), Outcome::Bad(refused.to_owned()));
+        assert_eq!(health(&Operating::of(&done(cluster(3), WEAKEN).run)), TaskStatus::Bad(refused.to_owned()));
     }
 
     #[test]
@@ -243,19 +245,19 @@ mod tests {
         let results = |state: &State| [health(&Operating::of(&state.run)), outcome(state), consistency_of(state)];
         let state = done(after(cluster(5), [at(1_000)]), RESTART);
         let finished = results(&state);
-        assert!(finished.iter().all(|result| matches!(result, Outcome::Good(_))));
+        assert!(finished.iter().all(|result| matches!(result, TaskStatus::Good(_))));
 
         let state = after(state, [at(0)]);
-        assert!(results(&state).iter().all(|result| matches!(result, Outcome::Ahead(_))));
+        assert!(results(&state).iter().all(|result| matches!(result, TaskStatus::Ahead(_))));
         let state = after(state, [at(1_200)]);
-        assert!(matches!(results(&state), [Outcome::Good(_), Outcome::Running(_), Outcome::Ahead(_)]));
+        assert!(matches!(results(&state), [TaskStatus::Good(_), TaskStatus::Running(_), TaskStatus::Ahead(_)]));
 
         // A new branch has the plan of its start, and the old branch keeps its results.
         let mut state = after(state, [crash(5)]);
         Rc::make_mut(&mut state).go_on(Duration::from_secs(3));
-        assert!(state.run.view.servers[1].role.is_some() && matches!(outcome(&state), Outcome::Good(_)));
+        assert!(state.run.view.servers[1].role.is_some() && matches!(outcome(&state), TaskStatus::Good(_)));
         let state = after(state, [at(500), crash(4), at(3_000)]);
-        assert!(results(&state).iter().all(|result| matches!(result, Outcome::Ahead(_))));
+        assert!(results(&state).iter().all(|result| matches!(result, TaskStatus::Ahead(_))));
         let state = after(state, [RunAction::SwitchBranch(BranchId(0)).into(), at(3_000)]);
         assert_eq!(results(&state), finished);
     }
@@ -263,13 +265,13 @@ mod tests {
     #[test]
     fn a_plan_in_the_past_begins_at_the_displayed_moment() {
         let state = done(after(cluster(5), [at(20_000), at(1_000)]), RESTART);
-        assert_eq!(outcome(&state), Outcome::Good("S2 restarted. That took 1 step.".to_owned()));
+        assert_eq!(outcome(&state), TaskStatus::Good("S2 restarted. That took 1 step.".to_owned()));
     }
 
     #[test]
     fn an_undone_plan_leaves_no_outcome() {
         let undo = [RunAction::Undo.into(), PlaybackAction::PlayOrPause.into(), PlaybackAction::Frame(1_000).into()];
         let state = after(done(cluster(5), REPLACE), undo);
-        assert!(matches!(outcome(&state), Outcome::Ahead(_)), "{:?}", Operating::of(&state.run));
+        assert!(matches!(outcome(&state), TaskStatus::Ahead(_)), "{:?}", Operating::of(&state.run));
     }
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::facts::aims::Aim;
 use crate::lab::actions::open_menu;
-use crate::lab::tools::task::{Actions, NO_FOLLOWER, Outcome, Task, followers, leader};
+use crate::lab::tools::task::{Actions, NO_FOLLOWER, Task, TaskStatus, followers, leader};
 use crate::state::{Action, Dispatch, PlaybackAction, RunAction, State, Subject, on};
 
 pub(super) const PLAIN: Task = Task { name: "Forge a write", stages: &[|state| forge(state, Protection::None)] };
@@ -22,7 +22,7 @@ struct Forgery {
 }
 
 pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
-    let outcome = outcome(state).unwrap_or(Outcome::Ahead("An attacker sends an entry in the name of the leader."));
+    let outcome = outcome(state).unwrap_or(TaskStatus::Ahead("An attacker sends an entry in the name of the leader."));
     let is_on = state.run.with_world(World::protection) == Protection::Channel;
     let switch = RunAction::Do(Command::Protect { by: if is_on { Protection::None } else { Protection::Channel } });
 
@@ -97,7 +97,7 @@ fn forged_entry(view: &View, id: NodeId) -> Option<&Op> {
 }
 
 /// Tells the fate of the last forgery. `None` if the trace has none so far.
-fn outcome(state: &State) -> Option<Outcome> {
+fn outcome(state: &State) -> Option<TaskStatus> {
     let Forgery { at, from, to, .. } = forgeries(state).pop()?;
     let records = state.run.all_records();
     let later = records[records.partition_point(|record| record.at < at)..].iter();
@@ -109,15 +109,17 @@ fn outcome(state: &State) -> Option<Outcome> {
     let end = effect(command).and_then(effect).map(|end| &end.what);
 
     Some(match (end, forged_entry(&state.run.view, to)) {
-        (None, _) => Outcome::Running(format!("A message in the name of {from} is on its way to {to}.")),
+        (None, _) => TaskStatus::Running(format!("A message in the name of {from} is on its way to {to}.")),
         (Some(TraceEvent::Lost { reason: LossReason::Forged, .. }), _) => {
-            Outcome::Good(format!("{to} refused the message, because the attacker lacks the key of {from}."))
+            TaskStatus::Good(format!("{to} refused the message, because the attacker lacks the key of {from}."))
         }
-        (Some(TraceEvent::Lost { .. }), _) => Outcome::Ahead("The forged message got lost. Try again."),
+        (Some(TraceEvent::Lost { .. }), _) => TaskStatus::Ahead("The forged message got lost. Try again."),
         (Some(_), Some(write)) => {
-            Outcome::Bad(format!("{to} believed that the message came from {from}. Its log now has {write}."))
+            TaskStatus::Bad(format!("{to} believed that the message came from {from}. Its log now has {write}."))
         }
-        (Some(_), None) => Outcome::Bad(format!("The forged message reached {to}, but its log lacks the entry now.")),
+        (Some(_), None) => {
+            TaskStatus::Bad(format!("The forged message reached {to}, but its log lacks the entry now."))
+        }
     })
 }
 
@@ -126,15 +128,15 @@ mod tests {
     use super::*;
     use crate::lab::tools::task::testing::{cluster, done};
 
-    fn refused() -> Option<Outcome> {
-        Some(Outcome::Good("S2 refused the message, because the attacker lacks the key of S1.".to_owned()))
+    fn refused() -> Option<TaskStatus> {
+        Some(TaskStatus::Good("S2 refused the message, because the attacker lacks the key of S1.".to_owned()))
     }
 
     #[test]
     fn a_forged_write_is_accepted_only_without_encryption() {
         let harmed = done(done(cluster(5), PLAIN), PLAIN);
         let accepted = "S2 believed that the message came from S1. Its log now has x=forged.";
-        assert_eq!(outcome(&harmed), Some(Outcome::Bad(accepted.to_owned())));
+        assert_eq!(outcome(&harmed), Some(TaskStatus::Bad(accepted.to_owned())));
 
         let protected = done(harmed, ENCRYPTED);
         assert_eq!(outcome(&protected), refused());

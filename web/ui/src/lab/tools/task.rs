@@ -27,7 +27,7 @@ pub(super) struct Task {
 
 /// The state of a task, as a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Outcome {
+pub(super) enum TaskStatus {
     /// The task has not begun. The sentence announces it.
     Ahead(&'static str),
     Running(String),
@@ -79,7 +79,7 @@ impl Task {
     }
 }
 
-impl Outcome {
+impl TaskStatus {
     /// Returns the sentence. Screen readers wait until the task has ended.
     pub(super) fn view(&self) -> Html {
         let (class, text) = match self {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::questions::{self, Loaded};
 use crate::learn::send::SendForm;
-use crate::results::{Answer, Sent};
+use crate::results::{Sent, SentAnswer};
 use crate::state::learn::lecture::{Content, Lecture, Published};
 
 #[derive(Clone, Copy, PartialEq)]
@@ -82,7 +82,7 @@ fn score(result: &Sent) -> String {
     }
 }
 
-fn line(Answer { part, given }: &Answer) -> Html {
+fn line(SentAnswer { part, given }: &SentAnswer) -> Html {
     let verdict = match (given.is_right, given.answer.is_empty()) {
         (true, _) => "✓ right",
         (false, false) => "✗ wrong",

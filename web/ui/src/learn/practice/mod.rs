@@ -15,7 +15,7 @@ use crate::browser::focus;
 use crate::browser::focus::recover;
 use crate::common::header::{Tab, places};
 use crate::picture::steps::{NEXT, Position, StepBar, StepButton, StepKey};
-use crate::state::learn::practice::{Practice, Scope, Stage};
+use crate::state::learn::practice::{Practice, QuestionPhase, Scope};
 use crate::state::{About, Action, Dispatch, Notice, PracticeAction, State, on, use_dispatch};
 use crate::widgets::key_focus::Focus;
 
@@ -40,9 +40,9 @@ fn PracticePage(Props { practice, notice }: &Props) -> Html {
     use_effect_with(practice.stage, |_| recover(NEXT));
 
     let (picture, marks) = match practice.stage {
-        Stage::Open => (&question.picture, Marks::Picked(practice.picks)),
+        QuestionPhase::Open => (&question.picture, Marks::Picked(practice.picks)),
         Stage::Scene(_, step) => (&practice.scenes[step].picture, Marks::None),
-        Stage::Solved(verdict) => {
+        QuestionPhase::Solved(verdict) => {
             let picks = told::answer(practice, verdict);
             (&question.picture, Marks::Solved { picks, explained: Some(practice.explained) })
         }
@@ -72,10 +72,10 @@ fn PracticePage(Props { practice, notice }: &Props) -> Html {
 
 fn step_bar(dispatch: &Dispatch, practice: &Practice) -> Html {
     let (name, action) = match practice.stage {
-        Stage::Open => ("Check", PracticeAction::Check),
+        QuestionPhase::Open => ("Check", PracticeAction::Check),
         Stage::Scene(_, step) if step + 1 == practice.scenes.len() => ("Show the answer", PracticeAction::Next),
-        Stage::Solved(_) if practice.scope != Scope::Alone => ("Next question", PracticeAction::Next),
-        Stage::Scene(..) | Stage::Solved(_) => ("Next", PracticeAction::Next),
+        QuestionPhase::Solved(_) if practice.scope != Scope::Alone => ("Next question", PracticeAction::Next),
+        Stage::Scene(..) | QuestionPhase::Solved(_) => ("Next", PracticeAction::Next),
     };
     // The second half of a double click must not answer the next question.
     let (is_open, advance) = (practice.is_at_start(), on(dispatch, action));

@@ -4,12 +4,12 @@ use raftarium_sim::practice::{Picks, Question, Scene};
 use yew::prelude::*;
 
 use crate::state::lab::whiteboard::Draft;
-use crate::state::learn::practice::{Practice, Stage, Verdict};
+use crate::state::learn::practice::{Grade, Practice, QuestionPhase};
 use crate::state::{BoardAction, Dispatch, OpenAction, PracticeAction, Shelf, Wanted, on};
 
 /// Returns the marks that the solved picture compares with the right ones.
-pub(super) fn answer(practice: &Practice, verdict: Verdict) -> Picks {
-    if verdict == Verdict::Revealed { practice.question.right() } else { practice.picks }
+pub(super) fn answer(practice: &Practice, verdict: Grade) -> Picks {
+    if verdict == Grade::Revealed { practice.question.right() } else { practice.picks }
 }
 
 /// Returns the right answer as a sentence.
@@ -23,14 +23,14 @@ pub(super) fn told(dispatch: &Dispatch, practice: &Practice) -> Html {
     // The key lets each text begin at its top.
     let key = format!("{}{:?}", practice.name.to_text(), practice.stage);
     let words = match practice.stage {
-        Stage::Open => html! { <p class="muted">{ practice.question.instruction }</p> },
+        QuestionPhase::Open => html! { <p class="muted">{ practice.question.instruction }</p> },
         Stage::Scene(verdict, step) => scene(practice, verdict, &practice.scenes[step]),
-        Stage::Solved(verdict) => solution(dispatch, practice, verdict),
+        QuestionPhase::Solved(verdict) => solution(dispatch, practice, verdict),
     };
     html! { <div {key} tabindex="0">{ words }</div> }
 }
 
-fn scene(practice: &Practice, verdict: Verdict, Scene { title, text, .. }: &Scene) -> Html {
+fn scene(practice: &Practice, verdict: Grade, Scene { title, text, .. }: &Scene) -> Html {
     let choice = &practice.question.choices[practice.explained];
     let is_mistake = answer(practice, verdict).has(practice.explained) != choice.is_right;
     let lead = match (is_mistake, choice.is_right) {
@@ -47,13 +47,13 @@ fn scene(practice: &Practice, verdict: Verdict, Scene { title, text, .. }: &Scen
     }
 }
 
-fn solution(dispatch: &Dispatch, practice: &Practice, verdict: Verdict) -> Html {
+fn solution(dispatch: &Dispatch, practice: &Practice, verdict: Grade) -> Html {
     let question = &practice.question;
     let choice = &question.choices[practice.explained];
     let (class, headline) = match verdict {
-        Verdict::Right => ("right", "Your answer is right."),
-        Verdict::Wrong => ("wrong", "Your answer is not right."),
-        Verdict::Revealed => ("", "The picture shows the answer."),
+        Grade::Right => ("right", "Your answer is right."),
+        Grade::Wrong => ("wrong", "Your answer is not right."),
+        Grade::Revealed => ("", "The picture shows the answer."),
     };
 
     let play = on(dispatch, PracticeAction::Play);

@@ -29,7 +29,7 @@ const ATTACKS: u32 = LESSONS - 1;
 const PURPOSE: &str = "These are the safety rules from Figure 2 of the Raft paper. Together, they ensure that a \
     committed entry is never lost or changed. To make progress, Raft also needs heartbeats, election timeouts and retries.";
 
-enum Content {
+enum SheetContent {
     Loading,
     Missing,
     Loaded(Vec<Topic>),
@@ -51,7 +51,7 @@ fn Sheet(Props { progress, notice }: &Props) -> Html {
     let dispatch = &use_dispatch();
     use_effect_with((), |()| focus(TITLE));
 
-    let content = use_state(|| Content::Loading);
+    let content = use_state(|| SheetContent::Loading);
     let setter = content.setter();
     use_effect_with((), move |()| load(setter));
 
@@ -82,13 +82,13 @@ fn Sheet(Props { progress, notice }: &Props) -> Html {
                     </p>
                 }
                 { match &*content {
-                    Content::Loading => html! { <div aria-busy="true" /> },
-                    Content::Missing => html! {
+                    SheetContent::Loading => html! { <div aria-busy="true" /> },
+                    SheetContent::Missing => html! {
                         <p class="notice wrong" role="alert">
                             { "The rules could not be loaded. Check your connection, and reload the page." }
                         </p>
                     },
-                    Content::Loaded(topics) => all_rules(dispatch, topics, progress),
+                    SheetContent::Loaded(topics) => all_rules(dispatch, topics, progress),
                 } }
                 <div class="sheet-foot">
                     <p>{ "Can you keep all these rules? Write your own Raft, and watch the simulator attack it." }</p>
@@ -103,10 +103,10 @@ fn Sheet(Props { progress, notice }: &Props) -> Html {
     }
 }
 
-fn load(content: UseStateSetter<Content>) {
+fn load(content: UseStateSetter<SheetContent>) {
     fetch::text(file::PATH, move |text| {
         let topics = text.as_deref().and_then(file::read);
-        content.set(topics.map_or(Content::Missing, Content::Loaded));
+        content.set(topics.map_or(SheetContent::Missing, SheetContent::Loaded));
     });
 }
 

@@ -18,7 +18,7 @@ use crate::state::{About, Dispatch, NoticeAction, PlaceAction, on, use_dispatch}
 const PAPER: &str = "https://raft.github.io/raft.pdf";
 
 /// A server in the picture of a rule.
-struct Server {
+struct RuleServer {
     role: Role,
     /// Its log has the writes x=1 to x=`entries`.
     entries: u64,
@@ -29,7 +29,7 @@ struct Server {
 struct Rule {
     key: &'static str,
     term: Term,
-    servers: [Server; 3],
+    servers: [RuleServer; 3],
 }
 
 const RULES: [Rule; 3] = [
@@ -37,27 +37,27 @@ const RULES: [Rule; 3] = [
         key: "rule_leader",
         term: Term(1),
         servers: [
-            Server { role: Role::Leader, entries: 0, says: Some(Word::Leader) },
-            Server { role: Role::Follower, entries: 0, says: Some(Word::Grant) },
-            Server { role: Role::Follower, entries: 0, says: Some(Word::Grant) },
+            RuleServer { role: Role::Leader, entries: 0, says: Some(Word::Leader) },
+            RuleServer { role: Role::Follower, entries: 0, says: Some(Word::Grant) },
+            RuleServer { role: Role::Follower, entries: 0, says: Some(Word::Grant) },
         ],
     },
     Rule {
         key: "rule_commit",
         term: Term(1),
         servers: [
-            Server { role: Role::Leader, entries: 1, says: Some(Word::Answer) },
-            Server { role: Role::Follower, entries: 1, says: Some(Word::Acknowledge) },
-            Server { role: Role::Follower, entries: 0, says: None },
+            RuleServer { role: Role::Leader, entries: 1, says: Some(Word::Answer) },
+            RuleServer { role: Role::Follower, entries: 1, says: Some(Word::Acknowledge) },
+            RuleServer { role: Role::Follower, entries: 0, says: None },
         ],
     },
     Rule {
         key: "rule_vote",
         term: Term(2),
         servers: [
-            Server { role: Role::Follower, entries: 1, says: Some(Word::Refuse) },
-            Server { role: Role::Follower, entries: 1, says: Some(Word::Refuse) },
-            Server { role: Role::Candidate, entries: 0, says: Some(Word::AskVote) },
+            RuleServer { role: Role::Follower, entries: 1, says: Some(Word::Refuse) },
+            RuleServer { role: Role::Follower, entries: 1, says: Some(Word::Refuse) },
+            RuleServer { role: Role::Candidate, entries: 0, says: Some(Word::AskVote) },
         ],
     },
 ];

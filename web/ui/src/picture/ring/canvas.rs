@@ -11,19 +11,19 @@ use crate::browser::canvas::fit;
 use crate::browser::theme;
 use crate::picture::ring::brush::CanvasBrush;
 use crate::picture::ring::layout::Ring;
-use crate::picture::ring::moment::Moment;
-use crate::picture::ring::paint::{Palette, Picture, is_blank, paint};
-use crate::picture::ring::speech::Message;
+use crate::picture::ring::moment::RecentEvent;
+use crate::picture::ring::paint::{Palette, RingDrawing, is_blank, paint};
+use crate::picture::ring::speech::ShownMessage;
 use crate::widgets::geometry::Size;
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
     pub(crate) ring: Rc<Ring>,
     pub(crate) view: Rc<View>,
-    pub(crate) messages: Rc<[Message]>,
-    /// The time of a full arc. See [`Picture::longest`].
+    pub(crate) messages: Rc<[ShownMessage]>,
+    /// The time of a full arc. See [`RingDrawing::longest`].
     pub(crate) longest: Duration,
-    pub(crate) moments: Rc<[Moment]>,
+    pub(crate) moments: Rc<[RecentEvent]>,
 }
 
 #[cfg(test)]
@@ -62,7 +62,8 @@ pub(crate) fn Canvas(props: &Props) -> Html {
             let Some(canvas) = node.cast() else { return };
             let mut palette = palette.borrow_mut();
             let palette = palette.get_or_insert_with(|| Palette::read(&canvas));
-            let picture = Picture { ring: &ring, view: &view, now, messages: &messages, longest, moments: &moments };
+            let picture =
+                RingDrawing { ring: &ring, view: &view, now, messages: &messages, longest, moments: &moments };
 
             // Even clearing an empty canvas would make the browser compose the whole stage again.
             let empty = is_blank(palette, &picture).then_some(ring.plan.size);

@@ -12,9 +12,9 @@ use crate::picture::ring::disc::{Badge, Besides, Disc, Press, discs};
 use crate::picture::ring::face::Face;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::region::Region;
-use crate::picture::ring::speech::{self, Message};
+use crate::picture::ring::speech::{self, ShownMessage};
 use crate::picture::ring::strength::Strength;
-use crate::picture::ring::{Cuts, Scene, Setting};
+use crate::picture::ring::{Cuts, RingInput, Setting};
 use crate::picture::words::Word;
 
 /// With more sides, their captions would fill the picture.
@@ -26,15 +26,15 @@ pub(crate) struct Cast {
     pub(crate) view: Rc<View>,
     pub(crate) discs: Vec<Disc>,
     pub(crate) clients: Vec<Client>,
-    pub(crate) messages: Rc<[Message]>,
+    pub(crate) messages: Rc<[ShownMessage]>,
     pub(crate) regions: Vec<Region>,
     /// Whether the sides of a partition have captions.
     pub(super) has_captions: bool,
 }
 
 impl Cast {
-    pub(super) fn new(scene: &Scene, ring: &Ring, cuts: &Cuts) -> Self {
-        let Scene { primer, setting, .. } = scene;
+    pub(super) fn new(scene: &RingInput, ring: &Ring, cuts: &Cuts) -> Self {
+        let RingInput { primer, setting, .. } = scene;
         let view = if *setting == Setting::Tour { reduced(&scene.view, primer) } else { Rc::clone(&scene.view) };
 
         let has_captions = scene.tells_majority && (2..=CAPTIONS_MAX).contains(&cuts.groups.len());
@@ -61,7 +61,7 @@ impl Cast {
 
     /// Returns what a ring on a laptop shows of a scene.
     #[cfg(test)]
-    pub(crate) fn on_laptop(scene: &Scene) -> Self {
+    pub(crate) fn on_laptop(scene: &RingInput) -> Self {
         use crate::facts::reach::Reach;
         use crate::widgets::geometry::Size;
 
@@ -96,7 +96,7 @@ fn reduced(whole: &View, primer: &Primer) -> Rc<View> {
     Rc::new(view)
 }
 
-fn shown_clients(scene: &Scene, ring: &Ring) -> Vec<Client> {
+fn shown_clients(scene: &RingInput, ring: &Ring) -> Vec<Client> {
     let mut clients = client::active(ring, &scene.view, &scene.primer.words);
     if !scene.primer.shows(Concept::Clients) {
         // A request must come from somewhere.
@@ -108,7 +108,7 @@ fn shown_clients(scene: &Scene, ring: &Ring) -> Vec<Client> {
 }
 
 /// Returns the servers of `view`, with the words that the scene asks for.
-fn shown_discs(scene: &Scene, view: &View, ring: &Ring, cuts: &Cuts) -> Vec<Disc> {
+fn shown_discs(scene: &RingInput, view: &View, ring: &Ring, cuts: &Cuts) -> Vec<Disc> {
     let cut_off = &super::cut_off(&cuts.reach, view);
     let besides = Besides { usual: &scene.setup.disk, mistaken: &scene.mistaken, cut_off };
     let mut shown = discs(view, &besides);

@@ -30,7 +30,7 @@ pub(crate) struct Face {
 }
 
 /// A line in a disc.
-struct Line {
+struct DiscLine {
     class: &'static str,
     text: String,
     size: f64,
@@ -56,7 +56,7 @@ pub(super) fn lines(disc: &Disc, place: Point, ring: &Ring) -> Html {
 
     let mut top = place.y - lines.iter().map(|line| LEADING * line.size - OVERLAP).sum::<f64>() / 2.0;
     let mut texts = Vec::new();
-    for Line { class, text, size } in lines {
+    for DiscLine { class, text, size } in lines {
         let style = format!("font-size:{}px", px(size));
         texts.push(
             html! { <text {class} {style} x={px(place.x)} y={px(top + 0.94 * size - OVERLAP / 2.0)}>{ text }</text> },
@@ -66,13 +66,13 @@ pub(super) fn lines(disc: &Disc, place: Point, ring: &Ring) -> Html {
     Html::from_iter(texts)
 }
 
-fn fitting_lines(disc: &Disc, radius: f64) -> Vec<Line> {
+fn fitting_lines(disc: &Disc, radius: f64) -> Vec<DiscLine> {
     if radius < NUMBER {
         return Vec::new();
     }
     let name = if radius >= WHOLE_NAME { disc.id.to_string() } else { disc.id.0.to_string() };
     let least = if radius >= MORE_LINES[0] { 13.0 } else { TYPE_MIN };
-    let mut lines = vec![Line { class: "name", text: name, size: (0.42 * radius).max(least) }];
+    let mut lines = vec![DiscLine { class: "name", text: name, size: (0.42 * radius).max(least) }];
 
     // A disc is widest in its middle, where the role stands if another line follows.
     let Face { role, values, term, .. } = &disc.face;
@@ -85,8 +85,8 @@ fn fitting_lines(disc: &Disc, radius: f64) -> Vec<Line> {
         let size = (radius * share).min(0.88 * largest).max(TYPE_MIN);
         match class {
             "role" if largest < TYPE_MIN - 0.5 => {}
-            "term" if largest < TYPE_MIN - 2.0 => lines.push(Line { class, text: format!("t{}", disc.term), size }),
-            _ => lines.push(Line { class, text: text.clone(), size }),
+            "term" if largest < TYPE_MIN - 2.0 => lines.push(DiscLine { class, text: format!("t{}", disc.term), size }),
+            _ => lines.push(DiscLine { class, text: text.clone(), size }),
         }
     }
     lines

@@ -49,7 +49,7 @@ const USUAL_CLIENTS: usize = 2;
 
 /// Everything that the layout depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Plan {
+pub(crate) struct LayoutInput {
     pub(crate) size: Size,
     pub(crate) servers: usize,
     pub(crate) clients: usize,
@@ -62,7 +62,7 @@ pub(crate) struct Plan {
 /// The layout of the picture.
 #[derive(Clone, Debug)]
 pub(crate) struct Ring {
-    pub(crate) plan: Plan,
+    pub(crate) plan: LayoutInput,
     pub(crate) oval: Oval,
     /// The radius of a server.
     pub(crate) radius: f64,
@@ -118,7 +118,7 @@ impl PartialEq for Ring {
     }
 }
 
-impl Plan {
+impl LayoutInput {
     /// Returns the size of the type outside the discs, in pixels.
     pub(crate) fn font(&self) -> f64 {
         let share = if self.setting == Setting::Tour || self.accessibility.large { 23.0 } else { 28.0 };
@@ -128,7 +128,7 @@ impl Plan {
 }
 
 impl Ring {
-    pub(crate) fn new(plan: Plan) -> Self {
+    pub(crate) fn new(plan: LayoutInput) -> Self {
         let arrange = if plan.servers > FEW { of_many } else { of_few };
 
         // A narrower ring leaves more room for clients.
@@ -136,7 +136,7 @@ impl Ring {
         best(rings, |ring| ring.cost).expect("there are twelve rings")
     }
 
-    fn around(plan: Plan, oval: Oval, radius: f64) -> Self {
+    fn around(plan: LayoutInput, oval: Oval, radius: f64) -> Self {
         let mut ring = Self {
             plan,
             oval,
@@ -241,7 +241,7 @@ impl Ring {
 }
 
 /// Arranges few servers in one ring, which takes this `part` of its largest width.
-fn of_few(plan: Plan, part: f64) -> Ring {
+fn of_few(plan: LayoutInput, part: f64) -> Ring {
     let Size { width, height } = plan.size;
 
     // A small picture gives its discs a larger share, up to the radius that three lines of words need.
@@ -274,7 +274,7 @@ struct Margins {
 }
 
 /// Arranges discs of at most this `radius`.
-fn in_one_ring(plan: Plan, part: f64, radius: f64, Margins { top, bottom }: Margins) -> Ring {
+fn in_one_ring(plan: LayoutInput, part: f64, radius: f64, Margins { top, bottom }: Margins) -> Ring {
     let (Size { width, height }, count) = (plan.size, plan.servers);
 
     // An odd number of servers has a flat bottom.
@@ -297,7 +297,7 @@ fn in_one_ring(plan: Plan, part: f64, radius: f64, Margins { top, bottom }: Marg
 
 /// Arranges many servers in one ring, or in two rings with the inner servers in the gaps of the outer ones. Chooses the
 /// arrangement with the larger discs.
-fn of_many(plan: Plan, part: f64) -> Ring {
+fn of_many(plan: LayoutInput, part: f64) -> Ring {
     for radius in (2..=2 * LARGEST_OF_MANY as u32).rev().map(|half| f64::from(half) / 2.0) {
         for depth in [0.0, 2.0 * radius + AROUND_MANY, 2.0 * radius + 1.5 * AROUND_MANY] {
             let oval = oval_of_many(plan, part, radius, depth);
@@ -312,7 +312,7 @@ fn of_many(plan: Plan, part: f64) -> Ring {
     Ring::around(plan, oval_of_many(plan, part, 1.0, 0.0), 1.0)
 }
 
-fn oval_of_many(Plan { size, servers, .. }: Plan, part: f64, radius: f64, depth: f64) -> Oval {
+fn oval_of_many(LayoutInput { size, servers, .. }: LayoutInput, part: f64, radius: f64, depth: f64) -> Oval {
     let edge = radius + AROUND_MANY + 5.0;
     let ry = (size.height / 2.0 - edge).max(radius);
     // A wider ring would leave no room in the corners.
@@ -335,7 +335,7 @@ fn nearest_neighbours(places: &[Point]) -> f64 {
 impl Ring {
     /// Returns the ring of a run with three clients.
     pub(crate) fn sample(size: Size, servers: usize) -> Self {
-        Self::new(Plan {
+        Self::new(LayoutInput {
             size,
             servers,
             clients: 3,

@@ -7,7 +7,7 @@ use crate::picture::ring::brush::TYPE;
 use crate::picture::ring::flight::{Flight, Lane, flight};
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::obstacles::Area;
-use crate::picture::ring::speech::{Look, Message};
+use crate::picture::ring::speech::{Look, ShownMessage};
 use crate::picture::words::width_in_ems;
 use crate::widgets::geometry::Point;
 
@@ -32,7 +32,7 @@ pub(crate) fn plate_for(word: &str) -> Point {
 }
 
 /// Returns all visible messages at `now`: those in flight, and lost ones that still fade.
-pub(crate) fn marks<'a>(messages: &'a [Message], ring: &'a Ring, now: Instant) -> impl Iterator<Item = Mark<'a>> {
+pub(crate) fn marks<'a>(messages: &'a [ShownMessage], ring: &'a Ring, now: Instant) -> impl Iterator<Item = Mark<'a>> {
     messages.iter().filter_map(move |message| {
         let half = match &message.look {
             Look::Word(word) => plate_for(word),
@@ -53,7 +53,7 @@ pub(crate) fn nearest<'a>(marks: impl Iterator<Item = Mark<'a>>, point: Point, r
 }
 
 /// Returns the way of a message whose word has the size `half`. `None` if the picture lacks one of its ends.
-fn lane<'a>(ring: &'a Ring, Message { packet, wall, .. }: &Message, half: Point) -> Option<Lane<'a>> {
+fn lane<'a>(ring: &'a Ring, ShownMessage { packet, wall, .. }: &ShownMessage, half: Point) -> Option<Lane<'a>> {
     let server = |id| Some(ring.plan.numbering.place(id)).filter(|at| *at < ring.servers.len());
     let client = |id: ClientId| (id.0 as usize).checked_sub(1).filter(|at| *at < ring.clients.len());
     let (route, is_back) = match (packet.from, packet.to) {
@@ -83,7 +83,7 @@ mod tests {
             assert!(timeline.step_forward());
         }
         let (view, ring) = (timeline.view(), Ring::sample(Size { width: 545.0, height: 600.0 }, 51));
-        let shape = |packet: &PacketView| Message { packet: *packet, look: Look::Shape, wall: 1.0 };
+        let shape = |packet: &PacketView| ShownMessage { packet: *packet, look: Look::Shape, wall: 1.0 };
         let messages = Vec::from_iter(view.packets.iter().map(shape));
         let all: Vec<Mark<'_>> = marks(&messages, &ring, view.now).collect();
         assert!(!all.is_empty());

@@ -17,7 +17,7 @@ use crate::picture::ring::Input;
 use crate::picture::ring::draw::SHORTEST;
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{marks, nearest};
-use crate::picture::ring::speech::{Look, Message};
+use crate::picture::ring::speech::{Look, ShownMessage};
 use crate::picture::use_side;
 use crate::widgets::geometry::{Point, px};
 
@@ -29,7 +29,7 @@ pub(crate) struct Props {
     /// The element that contains the picture.
     pub(crate) stage: NodeRef,
     pub(crate) ring: Rc<Ring>,
-    pub(crate) messages: Rc<[Message]>,
+    pub(crate) messages: Rc<[ShownMessage]>,
     pub(crate) is_playing: bool,
     pub(crate) selection: Selection,
     pub(crate) pointed: Pointed,
@@ -39,7 +39,7 @@ pub(crate) struct Props {
 /// The latest picture, for the event listeners.
 struct Latest {
     ring: Rc<Ring>,
-    messages: Rc<[Message]>,
+    messages: Rc<[ShownMessage]>,
     now: Instant,
     is_playing: bool,
 }
@@ -162,7 +162,7 @@ mod tests {
 
         let cases = [(Look::Dot, false, true), (Look::Dot, true, false), (Look::Word("x=1".into()), true, true)];
         for (look, is_playing, is_taken) in cases {
-            let messages: Rc<[Message]> = Rc::new([Message { packet, look, wall: 1.0 }]);
+            let messages: Rc<[ShownMessage]> = Rc::new([ShownMessage { packet, look, wall: 1.0 }]);
             let place = marks(&messages, &ring, halfway).next().expect("the message is visible").flight.place;
 
             let latest = Latest { ring: Rc::clone(&ring), messages, now: halfway, is_playing };

@@ -64,10 +64,10 @@ use crate::picture::ring::cast::Cast;
 use crate::picture::ring::client::{Client, Clients};
 use crate::picture::ring::divide::Divide;
 use crate::picture::ring::draw::{Drawing, Drawn, use_drawing};
-use crate::picture::ring::layout::{Plan, Ring};
+use crate::picture::ring::layout::{LayoutInput, Ring};
 use crate::picture::ring::link::Links;
 use crate::picture::ring::messages::Messages;
-use crate::picture::ring::moment::Moment;
+use crate::picture::ring::moment::RecentEvent;
 use crate::picture::ring::partition::Group;
 use crate::picture::ring::region::{Marked, Region, Regions};
 use crate::picture::ring::server::Servers;
@@ -107,17 +107,17 @@ pub(crate) enum Setting {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) scene: Scene,
+    pub(crate) scene: RingInput,
     pub(crate) oninput: Callback<Input>,
 }
 
 /// A cluster, and the way in which a place shows it.
 #[derive(PartialEq)]
-pub(crate) struct Scene {
+pub(crate) struct RingInput {
     pub(crate) view: Rc<View>,
     pub(crate) setup: Rc<Setup>,
     pub(crate) cargo: Rc<Cargo>,
-    pub(crate) moments: Rc<[Moment]>,
+    pub(crate) moments: Rc<[RecentEvent]>,
     pub(crate) protection: Protection,
     /// The servers that break a rule on purpose.
     pub(crate) mistaken: Rc<Vec<Mistaken>>,
@@ -142,9 +142,9 @@ pub(crate) struct Scene {
     pub(crate) has_hand: bool,
 }
 
-impl Scene {
-    fn plan(&self, size: Size) -> Plan {
-        Plan {
+impl RingInput {
+    fn plan(&self, size: Size) -> LayoutInput {
+        LayoutInput {
             size,
             servers: self.view.servers.len(),
             clients: self.setup.clients as usize,
@@ -165,7 +165,7 @@ impl Scene {
 #[component]
 pub(crate) fn ClusterPicture(Props { scene, oninput }: &Props) -> Html {
     let side = use_side();
-    let &Scene { ref view, ref setup, selection, protection, setting, .. } = scene;
+    let &RingInput { ref view, ref setup, selection, protection, setting, .. } = scene;
     let words = &scene.primer.words;
     let node = use_node_ref();
     let size = use_size(node.clone()).unwrap_or(OPENING);

@@ -22,7 +22,7 @@ pub(crate) const BUSY_COMMITS: usize = 3;
 
 /// A recent event on a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Moment {
+pub(crate) struct RecentEvent {
     pub(crate) server: NodeId,
     pub(crate) at: Instant,
     pub(crate) feat: Feat,
@@ -37,7 +37,7 @@ pub(crate) enum Feat {
     Committed,
 }
 
-impl Moment {
+impl RecentEvent {
     /// Returns the part of the moment that has passed, from 0 to 1. `None` once it is over.
     pub(crate) fn age(&self, now: Instant) -> Option<f64> {
         let lasts = if matches!(self.feat, Feat::Appended(_)) { ARRIVAL_LASTS } else { LASTS };
@@ -47,11 +47,11 @@ impl Moment {
 }
 
 /// Returns the last moment of each kind on each server, the latest first. `records` is the trace up to the view.
-pub(crate) fn moments(view: &View, records: &[Record]) -> Vec<Moment> {
+pub(crate) fn moments(view: &View, records: &[Record]) -> Vec<RecentEvent> {
     let Some(last) = records.last() else { return Vec::new() };
     let role = |server| server_at(view, Address::Server(server)).and_then(|server| server.role);
 
-    let mut moments: Vec<Moment> = Vec::new();
+    let mut moments: Vec<RecentEvent> = Vec::new();
     let mut commits = 0;
     for record in records.iter().rev().take_while(|record| last.at.since(record.at) < LASTS) {
         let TraceEvent::Node { server, ref event } = record.what else { continue };
@@ -68,9 +68,9 @@ pub(crate) fn moments(view: &View, records: &[Record]) -> Vec<Moment> {
             return Vec::new();
         }
 
-        let is_same_kind = |later: &Moment| std::mem::discriminant(&later.feat) == std::mem::discriminant(&feat);
+        let is_same_kind = |later: &RecentEvent| std::mem::discriminant(&later.feat) == std::mem::discriminant(&feat);
         if !moments.iter().any(|later| later.server == server && is_same_kind(later)) {
-            moments.push(Moment { server, at: record.at, feat });
+            moments.push(RecentEvent { server, at: record.at, feat });
         }
     }
     moments

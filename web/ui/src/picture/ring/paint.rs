@@ -12,9 +12,9 @@ use crate::picture::ring::Setting;
 use crate::picture::ring::brush::{Brush, CLEAR, Ink, Pose};
 use crate::picture::ring::layout::Ring;
 use crate::picture::ring::mark::{Mark, marks, plate_for, word_scale};
-use crate::picture::ring::moment::{Feat, Moment};
+use crate::picture::ring::moment::{Feat, RecentEvent};
 use crate::picture::ring::packet::{CROSS, Shape, glyph};
-use crate::picture::ring::speech::{Look, Message};
+use crate::picture::ring::speech::{Look, ShownMessage};
 use crate::picture::ring::wait::{WHOLE, Wait, lease, part, wait};
 use crate::widgets::geometry::Point;
 use crate::widgets::term;
@@ -105,19 +105,19 @@ impl Palette {
 }
 
 /// The data to draw.
-pub(crate) struct Picture<'a> {
+pub(crate) struct RingDrawing<'a> {
     pub(crate) ring: &'a Ring,
     pub(crate) view: &'a View,
     pub(crate) now: Instant,
-    pub(crate) messages: &'a [Message],
+    pub(crate) messages: &'a [ShownMessage],
     /// The time of a full arc: the longest possible lease, or in the tour the longest election timeout.
     pub(crate) longest: Duration,
-    pub(crate) moments: &'a [Moment],
+    pub(crate) moments: &'a [RecentEvent],
 }
 
 /// Draws all ripples, countdowns, disk writes and messages.
-pub(crate) fn paint<'a>(brush: &impl Brush<'a>, palette: &'a Palette, picture: &Picture<'_>) {
-    let Picture { ring, view, now, messages, moments, .. } = picture;
+pub(crate) fn paint<'a>(brush: &impl Brush<'a>, palette: &'a Palette, picture: &RingDrawing<'_>) {
+    let RingDrawing { ring, view, now, messages, moments, .. } = picture;
     for moment in *moments {
         ripple(brush, palette, picture, moment);
     }
@@ -147,8 +147,8 @@ pub(crate) fn paint<'a>(brush: &impl Brush<'a>, palette: &'a Palette, picture: &
 fn ripple<'a>(
     brush: &impl Brush<'a>,
     palette: &'a Palette,
-    Picture { ring, view, now, .. }: &Picture<'_>,
-    moment: &Moment,
+    RingDrawing { ring, view, now, .. }: &RingDrawing<'_>,
+    moment: &RecentEvent,
 ) {
     /// A leader's wave takes only this part of its moment, because a slower wave would seem to stand still.
     const OF_LEADER: f64 = 0.3;
@@ -181,7 +181,7 @@ fn size(ring: &Ring) -> f64 {
 }
 
 /// Whether there is nothing to draw. Among many servers, this is so between two rounds of heartbeats.
-pub(crate) fn is_blank(palette: &Palette, picture: &Picture<'_>) -> bool {
+pub(crate) fn is_blank(palette: &Palette, picture: &RingDrawing<'_>) -> bool {
     let is_idle = |server: &ServerView| {
         server.writes == 0 && server.lease.is_none() && countdown(palette, picture, server).is_none()
     };
@@ -198,7 +198,7 @@ struct Countdown<'a> {
 
 /// Returns the timer of a server. A leader's wait for its next heartbeat isn't drawn, and among many servers, neither
 /// are the timers that every heartbeat restarts.
-fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerView) -> Option<Countdown<'a>> {
+fn countdown<'a>(palette: &'a Palette, picture: &RingDrawing<'_>, server: &ServerView) -> Option<Countdown<'a>> {
     // All arcs of the tour have one scale, so a shorter timeout has a shorter arc from the start.
     let own = palette.term(Some(server.term));
     if picture.ring.plan.setting == Setting::Tour {
@@ -222,11 +222,11 @@ fn countdown<'a>(palette: &'a Palette, picture: &Picture<'_>, server: &ServerVie
 fn countdowns<'a>(
     brush: &impl Brush<'a>,
     palette: &'a Palette,
-    picture: &Picture<'_>,
+    picture: &RingDrawing<'_>,
     server: &ServerView,
     place: Point,
 ) {
-    let Picture { ring, now, longest, .. } = picture;
+    let RingDrawing { ring, now, longest, .. } = picture;
     let (colour, size) = (palette.term(Some(server.term)), size(ring));
     let arc = |radius: f64, Countdown { ink, left }: Countdown<'a>| {
         brush.dip(ink);

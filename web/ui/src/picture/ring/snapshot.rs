@@ -12,8 +12,8 @@ use crate::picture::ring::brush::{Brush, Ink, Pose};
 use crate::picture::ring::cast::Cast;
 use crate::picture::ring::disc::Disc;
 use crate::picture::ring::layout::Ring;
-use crate::picture::ring::paint::{Palette, Picture, paint};
-use crate::picture::ring::{Cuts, Scene};
+use crate::picture::ring::paint::{Palette, RingDrawing, paint};
+use crate::picture::ring::{Cuts, RingInput};
 use crate::widgets::geometry::{Point, Size};
 
 /// A message or the end of an arc must move by this many pixels, which is about the height of a letter.
@@ -21,7 +21,7 @@ const NOTICEABLE: f64 = 10.0;
 
 /// The ring of a scene on a laptop.
 pub(crate) struct Camera {
-    scene: Scene,
+    scene: RingInput,
     ring: Ring,
     cast: Cast,
 }
@@ -34,7 +34,7 @@ pub(crate) struct Snapshot {
 
 impl Camera {
     /// Looks at a scene. A layout takes longer than many frames, so that of the `last` camera is used again if it fits.
-    pub(crate) fn new(scene: Scene, last: Option<Self>) -> Self {
+    pub(crate) fn new(scene: RingInput, last: Option<Self>) -> Self {
         let plan = scene.plan(Size { width: 620.0, height: 430.0 });
         let ring = last.map(|last| last.ring).filter(|ring| ring.plan == plan).unwrap_or_else(|| Ring::new(plan));
         let cast = Cast::new(&scene, &ring, &Cuts::new(Reach::of(&scene.view), &ring));
@@ -44,7 +44,7 @@ impl Camera {
     pub(crate) fn snapshot(&self, now: Instant) -> Snapshot {
         let Cast { view, discs, messages, .. } = &self.cast;
         let (ring, longest) = (&self.ring, self.scene.full_arc());
-        let picture = Picture { ring, view, now, messages, longest, moments: &[] };
+        let picture = RingDrawing { ring, view, now, messages, longest, moments: &[] };
 
         let places = Places::default();
         paint(&places, &Palette::of_classes(), &picture);

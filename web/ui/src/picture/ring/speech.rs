@@ -26,7 +26,7 @@ const SPEAKERS_MAX: usize = 7;
 
 /// A message in the picture.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Message {
+pub(crate) struct ShownMessage {
     pub(crate) packet: PacketView,
     pub(crate) look: Look,
     /// The part of its way after which a partition stops it, or else 1.
@@ -43,18 +43,18 @@ pub(crate) enum Look {
 }
 
 /// Returns the messages of a view.
-pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring, divide: &Divide) -> Vec<Message> {
+pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring, divide: &Divide) -> Vec<ShownMessage> {
     let mut messages = Vec::new();
     for packet in view.packets.iter().filter(|packet| !cargo.refused.contains(&packet.id)) {
         let is_routine = packet.what.kind == PacketKind::Heartbeat || cargo.routine.contains(&packet.id);
         let look = if is_routine { Look::Dot } else { Look::Shape };
-        messages.push(Message { packet: *packet, look, wall: wall(packet, ring, divide) });
+        messages.push(ShownMessage { packet: *packet, look, wall: wall(packet, ring, divide) });
     }
 
     let is_crowded = is_crowded(&messages, ring);
     let is_full = ring.plan.setting != Setting::Lab && ring.radius < ROOMY_RADIUS && ring.plan.servers > SPEAKERS_MAX;
     let words = &primer.words;
-    for Message { packet, look, .. } in &mut messages {
+    for ShownMessage { packet, look, .. } in &mut messages {
         if concept_of(packet.what.kind).is_some_and(|concept| !primer.shows(concept)) {
             *look = Look::Dot;
             continue;
@@ -85,7 +85,7 @@ pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring,
 
 /// Turns all messages but the `selected` message into dots if the ring is small. On a phone, the card of a message leaves so
 /// little room that their words would cover the servers.
-pub(super) fn single_out(messages: &mut [Message], selected: PacketId, ring: &Ring) {
+pub(super) fn single_out(messages: &mut [ShownMessage], selected: PacketId, ring: &Ring) {
     if ring.radius < ROOMY_RADIUS {
         for other in messages.iter_mut().filter(|message| message.packet.id != selected) {
             other.look = Look::Dot;
@@ -94,7 +94,7 @@ pub(super) fn single_out(messages: &mut [Message], selected: PacketId, ring: &Ri
 }
 
 /// Whether the messages between servers become shapes.
-fn is_crowded(messages: &[Message], ring: &Ring) -> bool {
+fn is_crowded(messages: &[ShownMessage], ring: &Ring) -> bool {
     let room = within(ring.plan.size.width * ring.plan.size.height / AREA_PER_WORD, WORDS_MIN, WORDS_MAX);
     let room = if ring.radius < ROOMY_RADIUS { room / 2.0 } else { room };
 
@@ -133,7 +133,7 @@ mod tests {
 
     use super::*;
     use crate::fixture;
-    use crate::picture::ring::layout::Plan;
+    use crate::picture::ring::layout::LayoutInput;
     use crate::widgets::geometry::Size;
 
     /// Returns the words of an election and a write, on a phone.
@@ -186,7 +186,8 @@ mod tests {
         }
 
         for (width, height, expected) in [(390.0, 190.0, Look::Dot), (620.0, 440.0, Look::Word("vote?".into()))] {
-            let ring = Ring::new(Plan { setting: Setting::Lesson, ..Ring::sample(Size { width, height }, 9).plan });
+            let ring =
+                Ring::new(LayoutInput { setting: Setting::Lesson, ..Ring::sample(Size { width, height }, 9).plan });
             let divide = Divide::new(&ring, &[]);
             let all = messages(&timeline.view(), &Cargo::default(), &Primer::default(), &ring, &divide);
             assert!(all.iter().all(|message| message.look == expected), "{width}");

@@ -8,13 +8,13 @@ use std::collections::BTreeSet;
 use raftarium_sim::core::{LogIndex, NodeId};
 
 use crate::facts::reach::Reach;
-use crate::facts::selection::{Entry, Selection};
+use crate::facts::selection::{LogCell, Selection};
 use crate::picture::ring::divide::Divide;
-use crate::picture::ring::layout::{Plan, Ring};
+use crate::picture::ring::layout::{LayoutInput, Ring};
 use crate::picture::ring::obstacles::Area;
 use crate::picture::ring::partition::is_between;
 use crate::picture::ring::route::Route;
-use crate::picture::ring::{Cuts, Scene, Setting, hand, links_of};
+use crate::picture::ring::{Cuts, RingInput, Setting, hand, links_of};
 use crate::widgets::geometry::{Point, Size};
 
 /// The stages of windows with 390×664, 390×844, 844×390, 1024×690, 1280×720 and 1920×1080 pixels.
@@ -61,7 +61,7 @@ fn crossed(ring: &Ring, boxes: &[Area], route: &Route, ends: &[usize]) -> Option
 /// Fails with the first problem of each ring.
 fn check(rings: impl Iterator<Item = Ring>, problem: impl Fn(&Ring) -> Option<String>) {
     let describe = |ring: Ring| {
-        let Plan { size, servers, clients, .. } = ring.plan;
+        let LayoutInput { size, servers, clients, .. } = ring.plan;
         Some(format!("{}×{}, {servers} servers, {clients} clients: {}", size.width, size.height, problem(&ring)?))
     };
     let problems: Vec<String> = rings.filter_map(describe).collect();
@@ -93,7 +93,7 @@ fn servers_and_clients_fit_and_do_not_overlap() {
     check((1..=51).flat_map(|servers| STAGES.map(|size| Ring::sample(size, servers))), misplaced);
 
     let plan = Ring::sample(STAGES[3], 5).plan;
-    check((1..=9).map(|clients| Ring::new(Plan { clients, ..plan })), misplaced);
+    check((1..=9).map(|clients| Ring::new(LayoutInput { clients, ..plan })), misplaced);
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn the_tour_has_large_discs_and_room_for_all_its_words() {
     for (width, height) in sizes {
         for (servers, clients) in [(1, 1), (3, 1), (5, 2)] {
             let plan = Ring::sample(Size { width, height }, servers).plan;
-            rings.push(Ring::new(Plan { clients, setting: Setting::Tour, ..plan }));
+            rings.push(Ring::new(LayoutInput { clients, setting: Setting::Tour, ..plan }));
         }
     }
 
@@ -238,7 +238,7 @@ fn misplaced_client(ring: &Ring, divide: &Divide, asked: &[Option<usize>], wires
 }
 
 /// Returns the flaws of the clients of a scene, on all stages.
-pub(crate) fn misplaced_clients(scene: &Scene) -> Vec<String> {
+pub(crate) fn misplaced_clients(scene: &RingInput) -> Vec<String> {
     thread_local! {
         /// Most frames have the same layout as an earlier one.
         static CHECKED: RefCell<BTreeSet<String>> = const { RefCell::new(BTreeSet::new()) };
@@ -251,7 +251,7 @@ pub(crate) fn misplaced_clients(scene: &Scene) -> Vec<String> {
     }
 
     let flaw_on = |size: Size| {
-        let usual = Ring::new(Plan { size, ..plan });
+        let usual = Ring::new(LayoutInput { size, ..plan });
         let cuts = Cuts::new(Reach::of(&scene.view), &usual);
         let asked = cuts.asked(&scene.view, &usual);
         let flaw = misplaced_client(&usual.divided(&cuts.divide, &asked), &cuts.divide, &asked, Wires::Required)?;
@@ -335,7 +335,7 @@ fn a_tiny_window_has_a_ring_too() {
 #[test]
 fn selecting_a_link_keeps_the_buttons_of_its_server() {
     let (leader, mut before) = (Some(NodeId(9)), NodeId(1));
-    let entry = Selection::Entry(Entry { server: NodeId(3), index: LogIndex(1) });
+    let entry = Selection::Entry(LogCell { server: NodeId(3), index: LogIndex(1) });
     let cases = [
         (Selection::Nothing, 9),
         (Selection::Server(NodeId(30)), 30),

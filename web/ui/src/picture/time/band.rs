@@ -165,12 +165,12 @@ pub(crate) fn Notes(props: &NotesProps) -> Html {
         };
         let at = px_percent(axis.percent(note.at));
         let (side, style) = match place {
-            Place::Nowhere => return None,
-            Place::Right | Place::Sign => (None, format!("left:{at}%")),
-            Place::Left => (Some("left"), format!("right:{}%", px_percent(100.0 - axis.percent(note.at)))),
+            NoteSide::Nowhere => return None,
+            NoteSide::Right | NoteSide::Sign => (None, format!("left:{at}%")),
+            NoteSide::Left => (Some("left"), format!("right:{}%", px_percent(100.0 - axis.percent(note.at)))),
         };
         let words = AttrValue::from(Rc::clone(&note.words));
-        let seen = if place == Place::Sign { "unseen" } else { "" };
+        let seen = if place == NoteSide::Sign { "unseen" } else { "" };
         Some(html! {
             <button key={note.event} type="button" class={classes!("note", class, side)} {style} tabindex="-1" title={words.clone()} onclick={go_to(note.at)}>
                 <b aria-hidden="true">{ sign }</b><span class={seen} title={words.clone()}>{ words }</span><span class="unseen">{ format!("at {}", seconds(note.at)) }</span>
@@ -189,7 +189,7 @@ pub(crate) fn Notes(props: &NotesProps) -> Html {
 
 /// Where the words of a note are, seen from its time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum NoteSide {
     Right,
     Left,
     /// There is room only for the sign.
@@ -199,22 +199,22 @@ enum Place {
 }
 
 /// Finds a place for each note, so that no two overlap. More important notes choose first, and then later ones.
-fn placed(notes: &[&Note], axis: Axis, width: f64) -> Vec<Place> {
+fn placed(notes: &[&Note], axis: Axis, width: f64) -> Vec<NoteSide> {
     const SIGN: f64 = 12.0;
     let mut order: Vec<usize> = (0..notes.len()).collect();
     order.order_by_key(|at| (notes[*at].tone, core::cmp::Reverse(*at)));
     let x = |note: &Note| axis.percent(note.at) / 100.0 * width;
     let mut taken: Vec<(f64, f64)> = Vec::new();
-    let mut places = vec![Place::Nowhere; notes.len()];
+    let mut places = vec![NoteSide::Nowhere; notes.len()];
     // First, each sign gets its place. Otherwise, words would hide later signs.
     for at in &order {
         let from = x(notes[*at]) - SIGN / 2.0;
         if !taken.iter().any(|(start, end)| from < *end && from + SIGN > *start) {
             taken.push((from, from + SIGN));
-            places[*at] = Place::Sign;
+            places[*at] = NoteSide::Sign;
         }
     }
-    for at in order.into_iter().filter(|at| places[*at] == Place::Sign).collect::<Vec<_>>() {
+    for at in order.into_iter().filter(|at| places[*at] == NoteSide::Sign).collect::<Vec<_>>() {
         let middle = x(notes[at]);
         let length = notes[at].words.chars().count().min(WORDS_MAX) as f64 * CHARACTER * 0.92 + 6.0;
         let is_free = |from: f64, to: f64| {
@@ -222,9 +222,9 @@ fn placed(notes: &[&Note], axis: Axis, width: f64) -> Vec<Place> {
         };
         let (right, left) = (middle + SIGN / 2.0, middle - SIGN / 2.0);
         let found = if is_free(right, right + length) {
-            Some((Place::Right, (right, right + length)))
+            Some((NoteSide::Right, (right, right + length)))
         } else if is_free(left - length, left) {
-            Some((Place::Left, (left - length, left)))
+            Some((NoteSide::Left, (left - length, left)))
         } else {
             None
         };
@@ -244,23 +244,23 @@ mod tests {
         Note { event, at: Instant::from_millis(millis), tone, words: words.into() }
     }
 
-    fn places(notes: &[Note]) -> Vec<Place> {
+    fn places(notes: &[Note]) -> Vec<NoteSide> {
         placed(&notes.iter().collect::<Vec<_>>(), Axis::covering(Instant::from_millis(9_000)), 1_000.0)
     }
 
     #[test]
     fn words_never_overlap_and_broken_rules_come_first() {
         let far = [note(1, 1_000, Tone::Fault, "S1 crashes"), note(2, 5_000, Tone::Mend, "S1 restarts")];
-        assert_eq!(places(&far), [Place::Right, Place::Right]);
+        assert_eq!(places(&far), [NoteSide::Right, NoteSide::Right]);
         let near = [
             note(1, 5_000, Tone::Fault, "S1 crashes"),
             note(2, 5_300, Tone::Broken, "Leader Completeness is broken"),
             note(3, 5_301, Tone::Mend, "S1 restarts"),
         ];
-        assert_eq!(places(&near), [Place::Left, Place::Right, Place::Nowhere]);
+        assert_eq!(places(&near), [NoteSide::Left, NoteSide::Right, NoteSide::Nowhere]);
         assert_eq!(
             places(&[note(1, 9_900, Tone::Fault, "S1 crashes")]),
-            [Place::Left],
+            [NoteSide::Left],
             "there is no room on the right"
         );
     }
@@ -269,7 +269,7 @@ mod tests {
     fn many_faults_leave_only_signs() {
         let notes: Vec<Note> = (0..2_000).map(|at| note(at, at * 5, Tone::Fault, "S1 loses power")).collect();
         let places = places(&notes);
-        let signs = places.iter().filter(|place| **place != Place::Nowhere).count();
+        let signs = places.iter().filter(|place| **place != NoteSide::Nowhere).count();
         assert!((60..=84).contains(&signs), "{signs}");
     }
 }

@@ -66,7 +66,7 @@ struct Shown {
 
 /// A change of the axis.
 #[derive(Clone, Copy, PartialEq)]
-enum Turn {
+enum AxisChange {
     Closer(f64),
     Wider(f64),
     Along(f64),
@@ -75,13 +75,13 @@ enum Turn {
 
 impl Shown {
     /// Returns the axis after a change. `None` for the whole run.
-    fn after(self, turn: Turn) -> Option<Axis> {
+    fn after(self, turn: AxisChange) -> Option<Axis> {
         let Self { axis, whole } = self;
         match turn {
-            Turn::Closer(part) => axis.zoomed(true, part, whole),
-            Turn::Wider(part) => axis.zoomed(false, part, whole),
-            Turn::Along(part) => (axis != whole).then(|| axis.panned(part, whole)),
-            Turn::Whole => None,
+            AxisChange::Closer(part) => axis.zoomed(true, part, whole),
+            AxisChange::Wider(part) => axis.zoomed(false, part, whole),
+            AxisChange::Along(part) => (axis != whole).then(|| axis.panned(part, whole)),
+            AxisChange::Whole => None,
         }
     }
 }
@@ -106,7 +106,7 @@ pub(crate) fn Slider(props: &Props) -> Html {
 
     let turn = {
         let (shown, zoom) = (Rc::clone(&shown), zoom.setter());
-        move |turn: Turn| zoom.set(shown.borrow().after(turn))
+        move |turn: AxisChange| zoom.set(shown.borrow().after(turn))
     };
     {
         let turn = turn.clone();
@@ -175,7 +175,9 @@ pub(crate) fn Slider(props: &Props) -> Html {
                 pinched
             };
             match (pinched, part(&track, &event)) {
-                (Some(closer), Some(part)) => turn(if closer { Turn::Closer(part) } else { Turn::Wider(part) }),
+                (Some(closer), Some(part)) => {
+                    turn(if closer { AxisChange::Closer(part) } else { AxisChange::Wider(part) })
+                }
                 _ => seek(&event),
             }
         })
@@ -204,9 +206,9 @@ pub(crate) fn Slider(props: &Props) -> Html {
                 key @ ("+" | "=" | "-" | "0") if !event.ctrl_key() && !event.meta_key() => {
                     event.prevent_default();
                     return turn(match key {
-                        "-" => Turn::Wider(here),
-                        "0" => Turn::Whole,
-                        _ => Turn::Closer(here),
+                        "-" => AxisChange::Wider(here),
+                        "0" => AxisChange::Whole,
+                        _ => AxisChange::Closer(here),
                     });
                 }
                 _ => return,
@@ -215,7 +217,7 @@ pub(crate) fn Slider(props: &Props) -> Html {
             oninput.emit(Input::SeekBy(by));
         })
     };
-    let button = |name: &'static str, face: Html, disabled: bool, change: Turn| {
+    let button = |name: &'static str, face: Html, disabled: bool, change: AxisChange| {
         let turn = turn.clone();
         let onclick = Callback::from(move |_: MouseEvent| turn(change));
         html! { <button type="button" class="inside" aria-label={name} title={name} {disabled} {onclick}>{ face }</button> }
@@ -246,8 +248,8 @@ pub(crate) fn Slider(props: &Props) -> Html {
                 />
             </div>
             <div class="zoom" role="group" aria-label="Zoom">
-                { button("Show less time", html! { "+" }, false, Turn::Closer(here)) }
-                { button("Show more time", html! { "−" }, axis == whole, Turn::Wider(here)) }
+                { button("Show less time", html! { "+" }, false, AxisChange::Closer(here)) }
+                { button("Show more time", html! { "−" }, axis == whole, AxisChange::Wider(here)) }
             </div>
             <Notes {axis} chronicle={Rc::clone(&times.chronicle)} {width} parting={times.parting} {oninput} />
             <Ticks {axis} />
@@ -259,15 +261,15 @@ pub(crate) fn Slider(props: &Props) -> Html {
 }
 
 /// Returns the change for the wheel: zooms around the pointer, or moves along with the Shift key or a sideways wheel.
-fn wheel(track: &Element, event: &WheelEvent) -> Turn {
+fn wheel(track: &Element, event: &WheelEvent) -> AxisChange {
     let rect = track.get_bounding_client_rect();
     let part = (f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0);
     let (dx, dy) = (event.delta_x(), event.delta_y());
     if event.shift_key() || dx.abs() > dy.abs() {
         let along = if dx == 0.0 { dy } else { dx };
-        return Turn::Along(along.signum() * 0.1);
+        return AxisChange::Along(along.signum() * 0.1);
     }
-    if dy < 0.0 { Turn::Closer(part) } else { Turn::Wider(part) }
+    if dy < 0.0 { AxisChange::Closer(part) } else { AxisChange::Wider(part) }
 }
 
 /// Returns the distance of two fingers.

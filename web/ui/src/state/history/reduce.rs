@@ -6,7 +6,7 @@ use std::rc::Rc;
 use raftarium_sim::core::Instant;
 use raftarium_sim::{BranchId, Setup, Timed, Timeline};
 
-use crate::state::address::{Address, Asked};
+use crate::state::address::{Address, AddressContent};
 use crate::state::history::rebuild::SavedBranch;
 use crate::state::history::saved::Unread;
 use crate::state::history::{Cover, History, StopId, Undone, saved};
@@ -90,22 +90,22 @@ impl State {
         self.history.holds_address = true;
 
         match address::parse(link) {
-            Ok(Asked::Run(stored, extras)) => self.open_run(*stored, extras, self.playback.playing),
-            Ok(Asked::Lesson(wanted)) => self.opening.wanted = Some(Rc::new(wanted)),
-            Ok(Asked::Lecture(bookmark)) => self.enter_lecture(bookmark),
-            Ok(Asked::FromBuild(id)) => self.open_from_build(&id),
-            Ok(Asked::Questions) => self.panels.show_dialog(Dialog::Library(Shelf::Questions), true),
-            Ok(Asked::Lab) => self.open_lab(),
-            Ok(Asked::Result(link)) => {
+            Ok(AddressContent::Run(stored, extras)) => self.open_run(*stored, extras, self.playback.playing),
+            Ok(AddressContent::Lesson(wanted)) => self.opening.wanted = Some(Rc::new(wanted)),
+            Ok(AddressContent::Lecture(bookmark)) => self.enter_lecture(bookmark),
+            Ok(AddressContent::FromBuild(id)) => self.open_from_build(&id),
+            Ok(AddressContent::Questions) => self.panels.show_dialog(Dialog::Library(Shelf::Questions), true),
+            Ok(AddressContent::Lab) => self.open_lab(),
+            Ok(AddressContent::Result(link)) => {
                 self.add_results(&link);
                 self.history.holds_address = false;
                 self.run.version += 1;
             }
-            Ok(Asked::Page(page)) => {
+            Ok(AddressContent::Page(page)) => {
                 self.show_page(Some(page));
                 self.begin_stop(&before);
             }
-            Ok(Asked::Whiteboard(draft)) => {
+            Ok(AddressContent::Whiteboard(draft)) => {
                 self.open_whiteboard(draft);
                 // Back must lead to the previous text, even from one whiteboard to another.
                 self.begin_stop(&before);

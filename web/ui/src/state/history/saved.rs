@@ -14,13 +14,13 @@ use serde::{Deserialize, Serialize};
 use super::rebuild::SavedBranch;
 use super::{History, StopId};
 use crate::browser::storage;
-use crate::state::address::{self, AHEAD_MAX, Address, Asked};
+use crate::state::address::{self, AHEAD_MAX, Address, AddressContent};
 use crate::state::lab::whiteboard::Versions;
 use crate::state::learn::questions::Answered;
 use crate::state::page::Page;
 use crate::state::place::ReturnToLesson;
 use crate::state::reopened::Reopened;
-use crate::state::viewpoint::Moment;
+use crate::state::viewpoint::RunPosition;
 use crate::state::{Extras, Lab, LiveRun, Place, State};
 use crate::tasks::Task;
 
@@ -205,15 +205,15 @@ pub(super) fn read(id: StopId, text: &str) -> Option<State> {
 fn read_cover(saved: Saved) -> Option<State> {
     let mut state = State::new(Address::default().setup(), false);
     match address::parse(&saved.link).ok()? {
-        Asked::Whiteboard(draft) => state.open_whiteboard_with(draft, saved.versions),
-        Asked::Page(page) => state.show_page(Some(page)),
-        Asked::Run(..)
-        | Asked::Lesson(_)
-        | Asked::Result(_)
-        | Asked::Lecture(_)
-        | Asked::FromBuild(_)
-        | Asked::Lab
-        | Asked::Questions => {
+        AddressContent::Whiteboard(draft) => state.open_whiteboard_with(draft, saved.versions),
+        AddressContent::Page(page) => state.show_page(Some(page)),
+        AddressContent::Run(..)
+        | AddressContent::Lesson(_)
+        | AddressContent::Result(_)
+        | AddressContent::Lecture(_)
+        | AddressContent::FromBuild(_)
+        | AddressContent::Lab
+        | AddressContent::Questions => {
             return None;
         }
     }
@@ -221,7 +221,9 @@ fn read_cover(saved: Saved) -> Option<State> {
 }
 
 fn read_run(saved: Saved) -> Option<State> {
-    let Ok(Asked::Run(stored, Extras { schedule, viewpoint })) = address::parse(&saved.link) else { return None };
+    let Ok(AddressContent::Run(stored, Extras { schedule, viewpoint })) = address::parse(&saved.link) else {
+        return None;
+    };
     if total_length(&saved.branches) > LENGTH_MAX {
         return None;
     }
@@ -231,7 +233,7 @@ fn read_run(saved: Saved) -> Option<State> {
     if state.run.timeline.borrow().commands() != stored.shared.run.commands || saved.at > state.playback.end {
         return None;
     }
-    state.go_to_moment(Moment { at: saved.at, event: saved.event }).ok()?;
+    state.go_to_moment(RunPosition { at: saved.at, event: saved.event }).ok()?;
 
     if let Some(difference) = stored.shared.with.clone() {
         state.compare(difference).ok()?;

@@ -232,7 +232,7 @@ mod tests {
 
     use super::*;
     use crate::fixture::{after, at, crash, start};
-    use crate::state::address::{self, Asked};
+    use crate::state::address::{self, AddressContent};
     use crate::state::{Action, Extras, OpenAction, PlaybackAction, RunAction, Side, Speed};
 
     fn compared() -> Rc<State> {
@@ -287,7 +287,7 @@ mod tests {
         let state = after(compared(), [crash(2), at(2_000)]);
         let link = state.run.shared(Some(state.playback.now)).to_link().expect("it is short");
         assert!(link.contains("&with=pre_vote:true"), "{link}");
-        let Ok(Asked::Run(shared, _)) = address::parse(&link) else { panic!("just written") };
+        let Ok(AddressContent::Run(shared, _)) = address::parse(&link) else { panic!("just written") };
         let opened = after(start(), [OpenAction::Open(shared, Extras::default()).into()]);
         assert_eq!(opened.run.view, state.run.view);
         assert_eq!(other(&opened).state.run.view, other(&state).state.run.view);

@@ -129,7 +129,7 @@ mod tests {
     use super::*;
     use crate::fixture::{after, at, crash, start};
     use crate::forms::{Form, Value};
-    use crate::state::address::{self, Asked};
+    use crate::state::address::{self, AddressContent};
     use crate::state::{Action, Extras, OpenAction, PanelAction, PlaybackAction, RunAction, Speed, State};
 
     const LINK: Fault = Fault::Cut(NodeId(1), NodeId(2));
@@ -199,7 +199,7 @@ mod tests {
         let state = repeat(repeat(after(start(), [at(1_000)]), LINK, "2", "10"), DISK, "0.4", "5");
         let link = state.link(Some(state.playback.now)).expect("it is short");
         assert!(link.contains("&repeat=cut-1-2-1000-2000-10000,stall-3-"), "{link}");
-        let Ok(Asked::Run(shared, schedule)) = address::parse(&link) else { panic!("just written") };
+        let Ok(AddressContent::Run(shared, schedule)) = address::parse(&link) else { panic!("just written") };
         let again = after(start(), [OpenAction::Open(shared, schedule).into()]);
         assert_eq!(again.run.schedule, state.run.schedule);
         let again = play(after(again, [PlaybackAction::PlayOrPause.into()]), 500_000, 43);

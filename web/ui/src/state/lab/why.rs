@@ -5,15 +5,15 @@ use raftarium_sim::outlook::writes::Attempt;
 use raftarium_sim::why::{Cause, Explanation, Thing};
 use raftarium_sim::{RecordId, View};
 
-use crate::state::viewpoint::Moment;
-use crate::state::{Entry, LiveRun, Selection};
+use crate::state::viewpoint::RunPosition;
+use crate::state::{LiveRun, LogCell, Selection};
 
 /// A question with its answer.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Explained {
     pub(crate) explanation: Explanation,
     /// The exact moment of the question.
-    pub(crate) asked: Moment,
+    pub(crate) asked: RunPosition,
     /// Distinguishes this answer from an earlier one with the same content.
     pub(crate) number: u64,
 }
@@ -43,7 +43,7 @@ pub(in crate::state) fn selection(view: &View, about: Thing) -> Option<Selection
     match about {
         Thing::Server(id) if known(id) => Some(Selection::Server(id)),
         Thing::Link { from, to } if known(from) && known(to) => Some(Selection::link(from, to)),
-        Thing::Entry { server, index } if known(server) => Some(Selection::Entry(Entry { server, index })),
+        Thing::Entry { server, index } if known(server) => Some(Selection::Entry(LogCell { server, index })),
         Thing::Packet(id) => {
             view.packets.iter().find(|packet| packet.id == id).map(|packet| Selection::Packet(*packet))
         }

@@ -30,7 +30,7 @@ use crate::state::learn::attack::Attack;
 use crate::state::learn::teaching::{keep_answers, kept_answers};
 use crate::state::learn::tour::Guide;
 use crate::state::place::ReturnToLesson;
-use crate::state::{Activity, Entry, Place, Pointed, Selection, Shelf};
+use crate::state::{Activity, LogCell, Place, Pointed, Selection, Shelf};
 use crate::tasks::{Control, Task};
 
 /// The content of the page while somebody learns.
@@ -497,7 +497,7 @@ impl Place {
         let Some(lesson) = self.lesson() else { return Vec::new() };
         let ids = |focus: &Focus| match focus.entry {
             None => Pointed::Server(focus.server).ids(),
-            Some(index) => Pointed::Entry(Entry { server: focus.server, index }).ids(),
+            Some(index) => Pointed::Entry(LogCell { server: focus.server, index }).ids(),
         };
         lesson.shown().map_or_else(Vec::new, |beat| beat.focus.iter().flat_map(ids).collect())
     }

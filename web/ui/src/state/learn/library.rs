@@ -151,7 +151,7 @@ mod tests {
 
     use super::*;
     use crate::fixture::{after, at, crash, read_static, start};
-    use crate::state::address::{Address, Asked, parse};
+    use crate::state::address::{Address, AddressContent, parse};
     use crate::state::learn::lesson::Turn;
     use crate::state::{Action, OpenAction, PlaceAction, PlaybackAction, RunAction, State, Table};
 
@@ -190,7 +190,7 @@ mod tests {
         assert_eq!(next.link(None).as_deref(), Ok("#scenario=07-fast-backup&beat=2"));
         let at = Instant::from_micros(60_500);
         let wanted = Wanted { at: Some(at), ..Wanted::new(Shelf::Scenarios, "07-fast-backup") };
-        assert_eq!(parse("#scenario=07-fast-backup&at=60.5"), Ok(Asked::Lesson(wanted)));
+        assert_eq!(parse("#scenario=07-fast-backup&at=60.5"), Ok(AddressContent::Lesson(wanted)));
         let there = opened(Shelf::Scenarios, "07-fast-backup", FAST_BACKUP, Some(at));
         assert_eq!((there.playback.now, there.playback.playing, says(&there)), (at, false, says(&next)));
     }

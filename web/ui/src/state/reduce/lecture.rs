@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use crate::progress::is_exercise;
-use crate::results::Answer;
-use crate::state::address::Asked;
+use crate::results::SentAnswer;
+use crate::state::address::AddressContent;
 use crate::state::learn::attack::AttackAction;
 use crate::state::learn::lecture::editor::Edit;
 use crate::state::learn::lecture::{Bookmark, Content, FetchPurpose, LecturePosition, Left, Own, Part, Spot};
 use crate::state::learn::lesson::{Learning, LessonState, Turn};
 use crate::state::learn::practice;
-use crate::state::learn::practice::{PracticeAction, Scope, Verdict};
+use crate::state::learn::practice::{Grade, PracticeAction, Scope};
 use crate::state::{
     About, Action, LectureAction, OpenAction, Opened, Page, Place, PlaceAction, Shelf, State, Wanted, address,
 };
@@ -96,11 +96,11 @@ impl State {
         self.apply(action);
 
         let Some(mut given) = self.place.given().into_iter().nth(known) else { return };
-        let revealed = practice::Stage::Solved(Verdict::Revealed);
+        let revealed = practice::QuestionPhase::Solved(Grade::Revealed);
         if matches!(self.place.page(), Some(Page::Practice(practice)) if practice.stage == revealed) {
             (given.answer, given.is_right) = (String::new(), false);
         }
-        self.lectures.answers.add(&seat.published, Answer { part: Some(index + 1), given });
+        self.lectures.answers.add(&seat.published, SentAnswer { part: Some(index + 1), given });
     }
 
     /// Goes to a spot of a lecture. A lesson or an attack still has to be fetched, and takes its seat then.
@@ -108,24 +108,24 @@ impl State {
         let seat = Rc::new(seat);
         let open = |part: &Part| address::parse(&(part.link()? + &within)).map_err(|error| error.to_string());
         match seat.part().map(open) {
-            Some(Ok(Asked::Lesson(wanted))) => {
+            Some(Ok(AddressContent::Lesson(wanted))) => {
                 return self.opening.wanted =
                     Some(Rc::new(Wanted { errand: Some(FetchPurpose::Part(seat)), ..wanted }));
             }
-            Some(Ok(Asked::Whiteboard(draft))) => self.open_whiteboard(draft),
-            Some(Ok(Asked::Page(Page::Practice(mut practice)))) => {
+            Some(Ok(AddressContent::Whiteboard(draft))) => self.open_whiteboard(draft),
+            Some(Ok(AddressContent::Page(Page::Practice(mut practice)))) => {
                 Rc::make_mut(&mut practice).scope = Scope::Alone;
                 self.show_in_lecture(Page::Practice(practice));
             }
             Some(Err(why)) => return self.show_failure(seat, why),
             Some(Ok(
-                Asked::Run(..)
-                | Asked::Page(_)
-                | Asked::Result(_)
-                | Asked::Lecture(_)
-                | Asked::FromBuild(_)
-                | Asked::Lab
-                | Asked::Questions,
+                AddressContent::Run(..)
+                | AddressContent::Page(_)
+                | AddressContent::Result(_)
+                | AddressContent::Lecture(_)
+                | AddressContent::FromBuild(_)
+                | AddressContent::Lab
+                | AddressContent::Questions,
             ))
             | None => {
                 self.show_in_lecture(Page::Slide(Rc::clone(&seat)));

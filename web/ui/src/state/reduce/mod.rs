@@ -159,7 +159,7 @@ mod tests {
     use crate::facts::jump::Jump;
     use crate::facts::names::leader;
     use crate::fixture::{after, at, start};
-    use crate::state::address::{Address, Asked};
+    use crate::state::address::{Address, AddressContent};
     use crate::state::{Extras, OpenAction, Pointed, RunAction, Selection, Speed, last_run};
 
     fn crash(server: NodeId) -> Action {
@@ -322,7 +322,7 @@ mod tests {
     fn a_shared_run_opens_at_its_time() {
         let state = after(start(), [at(1_000), crash(NodeId(2)), at(2_000)]);
         let link = state.run.shared(Some(state.playback.now)).to_link().expect("it is short");
-        let Ok(Asked::Run(shared, _)) = crate::state::address::parse(&link) else { panic!("just written") };
+        let Ok(AddressContent::Run(shared, _)) = crate::state::address::parse(&link) else { panic!("just written") };
         let opened =
             after(start(), [PlaybackAction::PlayOrPause.into(), OpenAction::Open(shared, Extras::default()).into()]);
         assert_eq!((opened.playback.now, opened.playback.playing), (state.playback.now, false));

@@ -11,7 +11,7 @@ use raftarium_sim::{RunError, Shared, Stored, Timeline, View};
 use web_sys::File;
 
 use crate::browser::{files, storage};
-use crate::state::address::{self, AHEAD_MAX, Address, Asked};
+use crate::state::address::{self, AHEAD_MAX, Address, AddressContent};
 use crate::state::foreign::{Foreign, Imported, Request};
 use crate::state::from_build::{FROM_BUILD, unpack};
 use crate::state::learn::lesson::Learning;
@@ -159,7 +159,7 @@ impl State {
     /// Opens the run that the last visit had in the lab. A whiteboard, a lecture or a story is only offered, because
     /// the visitor may have left it for the lab since.
     pub(crate) fn return_to_last_visit(&mut self, link: &str) {
-        let Ok(Asked::Run(stored, extras)) = address::parse(link) else {
+        let Ok(AddressContent::Run(stored, extras)) = address::parse(link) else {
             return self.opening.offer = Offer::read(link).map(Rc::new);
         };
 
@@ -175,15 +175,15 @@ impl State {
         let Some(offer) = self.opening.offer.take() else { return };
         self.panels.selection = Selection::Nothing;
         match offer.asked.clone() {
-            Asked::Lesson(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
-            Asked::Whiteboard(draft) => self.reduce_whiteboard(BoardAction::Open(draft)),
-            Asked::Lecture(bookmark) => self.enter_lecture(bookmark),
-            Asked::Run(..)
-            | Asked::Page(_)
-            | Asked::Result(_)
-            | Asked::FromBuild(_)
-            | Asked::Lab
-            | Asked::Questions => {}
+            AddressContent::Lesson(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
+            AddressContent::Whiteboard(draft) => self.reduce_whiteboard(BoardAction::Open(draft)),
+            AddressContent::Lecture(bookmark) => self.enter_lecture(bookmark),
+            AddressContent::Run(..)
+            | AddressContent::Page(_)
+            | AddressContent::Result(_)
+            | AddressContent::FromBuild(_)
+            | AddressContent::Lab
+            | AddressContent::Questions => {}
         }
     }
 

@@ -10,7 +10,7 @@ use crate::forms::{Form, Sheet};
 use crate::state::lab::why::selection;
 use crate::state::learn::teaching::Teaching;
 use crate::state::news::{Sentence, Weight};
-use crate::state::viewpoint::Moment;
+use crate::state::viewpoint::RunPosition;
 use crate::state::{About, Dialog, Explained, News, Panel, PanelAction, Selection, Shelf, Side, State};
 
 impl State {
@@ -121,7 +121,7 @@ impl State {
         let told = sentences.map(|text| Sentence::new(Weight::First, text)).collect();
         self.news = Rc::new(News { number: self.news.number + 1, told });
 
-        let asked = Moment::of(&self.run.timeline.borrow());
+        let asked = RunPosition::of(&self.run.timeline.borrow());
         self.panels.why = Some(Rc::new(Explained { explanation, asked, number: self.news.number }));
         Ok(())
     }

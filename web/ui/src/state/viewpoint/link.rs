@@ -7,7 +7,7 @@ use raftarium_sim::why::{Question, Thing};
 use raftarium_sim::{PacketId, RecordId, RequestId, Shared};
 use serde_json::Value;
 
-use super::{Moment, NOTE_MAX, Viewpoint, note_of};
+use super::{NOTE_MAX, RunPosition, Viewpoint, note_of};
 use crate::addresses::{Parameter, escapes};
 use crate::state::address::{number, short};
 
@@ -123,15 +123,15 @@ fn read_question(text: &str) -> Option<Question> {
 }
 
 /// Writes the time in milliseconds, and then the event: `295.573-2`.
-fn write_moment(Moment { at, event }: Moment) -> String {
+fn write_moment(RunPosition { at, event }: RunPosition) -> String {
     let event = event.map_or_else(String::new, |event| format!("-{event}"));
     format!("{}.{:03}{event}", at.as_micros() / 1_000, at.as_micros() % 1_000)
 }
 
-fn read_moment(text: &str) -> Option<Moment> {
+fn read_moment(text: &str) -> Option<RunPosition> {
     match text.split_once('-') {
-        Some((time, event)) => Some(Moment { at: read_time(time)?, event: Some(number(event)?) }),
-        None => Some(Moment { at: read_time(text)?, event: None }),
+        Some((time, event)) => Some(RunPosition { at: read_time(time)?, event: Some(number(event)?) }),
+        None => Some(RunPosition { at: read_time(text)?, event: None }),
     }
 }
 

@@ -23,7 +23,7 @@ const LOOK_AHEAD: Duration = Duration::from_secs(10);
 
 /// An exact position in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Moment {
+pub(crate) struct RunPosition {
     pub(crate) at: Instant,
     /// The number of events at this time that have happened. `None` if all of them have.
     pub(super) event: Option<u64>,
@@ -39,7 +39,7 @@ pub(crate) struct Viewpoint {
     selected: Option<Thing>,
     why: Option<Question>,
     /// The moment of the question, if it is not the displayed one.
-    asked: Option<Moment>,
+    asked: Option<RunPosition>,
     /// The sentence whose reason is open, named by the first record of its episode.
     reason: Option<RecordId>,
     note: AttrValue,
@@ -47,7 +47,7 @@ pub(crate) struct Viewpoint {
     flaw: Option<String>,
 }
 
-impl Moment {
+impl RunPosition {
     pub(crate) fn of(timeline: &Timeline) -> Self {
         Self { at: timeline.now(), event: timeline.events_of_moment() }
     }

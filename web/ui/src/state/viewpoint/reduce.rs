@@ -7,7 +7,7 @@ use raftarium_sim::{PacketId, PacketView, Record, RecordId, Timeline, TraceEvent
 use crate::state::address::AHEAD_MAX;
 use crate::state::lab::why::selection;
 use crate::state::panels::{OpenReason, ReasonPlace};
-use crate::state::viewpoint::{LOOK_AHEAD, Moment, link, note_of};
+use crate::state::viewpoint::{LOOK_AHEAD, RunPosition, link, note_of};
 use crate::state::{About, Selection, Side, State, Table, Told, Viewpoint};
 use crate::widgets::seconds;
 
@@ -28,7 +28,7 @@ impl State {
             return Viewpoint { note, ..Viewpoint::default() };
         }
 
-        let shown = Moment::of(&self.run.timeline.borrow());
+        let shown = RunPosition::of(&self.run.timeline.borrow());
         let why = self.panels.why.as_deref();
         Viewpoint {
             event: shown.event,
@@ -81,7 +81,7 @@ impl State {
             self.panels.side = Side::B;
         }
         if event.is_some() {
-            flaws.extend(self.go_to_moment(Moment { at: self.playback.now, event }).err());
+            flaws.extend(self.go_to_moment(RunPosition { at: self.playback.now, event }).err());
         }
         if let Some(question) = why {
             flaws.extend(self.ask_at(question, asked).err());
@@ -111,7 +111,7 @@ impl State {
     /// # Errors
     ///
     /// If its time has no such event. The page then shows the end of that time.
-    pub(in crate::state) fn go_to_moment(&mut self, Moment { at, event }: Moment) -> Result<(), String> {
+    pub(in crate::state) fn go_to_moment(&mut self, RunPosition { at, event }: RunPosition) -> Result<(), String> {
         let mut missing = None;
         self.go(|timeline| match event {
             Some(event) => missing = (!timeline.seek_event(at, event)).then_some(event),
@@ -121,7 +121,7 @@ impl State {
     }
 
     /// Answers a question at the moment `asked`, and returns to the displayed one.
-    fn ask_at(&mut self, question: Question, asked: Option<Moment>) -> Result<(), String> {
+    fn ask_at(&mut self, question: Question, asked: Option<RunPosition>) -> Result<(), String> {
         let answer = |state: &mut Self| {
             state.answer_why(question).map_err(|not_so| format!("The link's question has no answer. {not_so}"))
         };
@@ -130,7 +130,7 @@ impl State {
             return Err(format!("The link's question is too late: a link can open only {}.", seconds(AHEAD_MAX)));
         }
 
-        let shown = Moment::of(&self.run.timeline.borrow());
+        let shown = RunPosition::of(&self.run.timeline.borrow());
         let answered = self.go_to_moment(asked).and_then(|()| answer(self));
         self.go_to_moment(shown).and(answered)
     }

@@ -9,16 +9,16 @@ use raftarium_sim::{ClientId, Command, Op, Timed};
 use super::*;
 use crate::addresses::Route;
 use crate::fixture::{after, at, request_to, start};
-use crate::state::address::{Address, Asked, parse};
+use crate::state::address::{Address, AddressContent, parse};
 use crate::state::panels::{OpenReason, ReasonPlace};
 use crate::state::{
-    Action, Entry, OpenAction, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, Side, State,
+    Action, LogCell, OpenAction, PanelAction, PlaceAction, PlaybackAction, RunAction, Selection, Side, State,
 };
 
-const ENTRY: Entry = Entry { server: NodeId(1), index: LogIndex(2) };
+const ENTRY: LogCell = LogCell { server: NodeId(1), index: LogIndex(2) };
 
 fn open(reader: Rc<State>, link: &str) -> Rc<State> {
-    let Ok(Asked::Run(stored, extras)) = parse(link) else { panic!("{link}: {:?}", parse(link)) };
+    let Ok(AddressContent::Run(stored, extras)) = parse(link) else { panic!("{link}: {:?}", parse(link)) };
     after(reader, [OpenAction::Open(stored, extras).into()])
 }
 

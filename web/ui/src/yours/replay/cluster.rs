@@ -12,7 +12,7 @@ use crate::yours::length;
 use crate::yours::replay::case::{Case, duration};
 
 /// The simulated cluster, before any fault.
-pub(super) struct Cluster {
+pub(super) struct ReplayedCluster {
     pub(super) setup: Setup,
     /// The servers of the logs that S1, S2 and so on stand for. The cluster can have more.
     places: Vec<usize>,
@@ -25,7 +25,7 @@ pub(super) struct Cluster {
     pub(super) notes: Vec<String>,
 }
 
-impl Cluster {
+impl ReplayedCluster {
     pub(super) fn of(case: &Case) -> Option<Self> {
         let mut notes = Vec::new();
         let faulty: Vec<usize> = case.faults.iter().flat_map(|fault| &fault.servers).copied().collect();

@@ -9,7 +9,7 @@ use raftarium_sim::{Command, DiskSettings, LinkSettings};
 use crate::widgets::list;
 use crate::yours::length;
 use crate::yours::replay::case::{Case, Fault};
-use crate::yours::replay::cluster::Cluster;
+use crate::yours::replay::cluster::ReplayedCluster;
 
 /// The longest fault. The lab plays no faster than real time.
 const LONGEST: Duration = Duration::from_secs(120);
@@ -25,7 +25,7 @@ pub(super) struct Played {
 }
 
 /// Returns the commands for a fault, and adds each change to `notes`. `None` if the simulator has no such fault.
-pub(super) fn played(fault: &Fault, case: &Case, cluster: &Cluster, notes: &mut Vec<String>) -> Option<Played> {
+pub(super) fn played(fault: &Fault, case: &Case, cluster: &ReplayedCluster, notes: &mut Vec<String>) -> Option<Played> {
     let mut limited = |time: Duration| {
         if time > LONGEST {
             notes.push(format!("The lab shortens {} to {}.", length(time), length(LONGEST)));

@@ -17,7 +17,7 @@ use raftarium_sim::{Answer, ClientId, Command, Difference, Driver, Op, Pace, Run
 use crate::state::Speed;
 use crate::yours::length;
 use crate::yours::replay::case::Case;
-use crate::yours::replay::cluster::Cluster;
+use crate::yours::replay::cluster::ReplayedCluster;
 
 /// The number of runs with other random election timeouts.
 const SEEDS: u64 = 8;
@@ -50,7 +50,7 @@ fn build(case: &Case) -> Option<Replay> {
     if case.effect == Effect::Split || case.faults.is_empty() {
         return None;
     }
-    let cluster = Cluster::of(case)?;
+    let cluster = ReplayedCluster::of(case)?;
     let mut notes = cluster.notes.clone();
     let faults = case.faults.iter().map(|fault| faults::played(fault, case, &cluster, &mut notes));
     let faults = faults.collect::<Option<Vec<_>>>()?;
@@ -117,7 +117,7 @@ fn build(case: &Case) -> Option<Replay> {
 }
 
 /// Returns the settings that people try against these faults, with their names.
-fn remedies(case: &Case, cluster: &Cluster) -> Vec<(Settings, String)> {
+fn remedies(case: &Case, cluster: &ReplayedCluster) -> Vec<(Settings, String)> {
     let now = &cluster.setup.raft;
     let mut remedies = Vec::new();
     if !now.pre_vote && case.faults.iter().any(|fault| matches!(fault.code, Code::Network | Code::DisruptiveMember)) {

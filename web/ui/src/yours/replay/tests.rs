@@ -143,7 +143,7 @@ fn numbers_beyond_the_limits_are_changed_and_named() {
     (case.settings.heartbeat, case.settings.election) = (Some(i64::MAX), Some(i64::MAX));
     case.faults[0].measured = Some(Duration::from_micros(i64::MAX.unsigned_abs()));
     case.settings.voters = Some(60);
-    let cluster = Cluster::of(&case).unwrap();
+    let cluster = ReplayedCluster::of(&case).unwrap();
     assert_eq!(cluster.setup.check(), Ok(()));
     for words in ["60 voters, but the lab's limit is 51", "election timeout to its limit", "interval to its limit"] {
         assert!(cluster.notes.concat().contains(words), "{:#?}", cluster.notes);

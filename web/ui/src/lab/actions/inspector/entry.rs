@@ -8,13 +8,13 @@ use yew::prelude::*;
 use crate::facts::names;
 use crate::lab::actions::buttons;
 use crate::lab::actions::inspector::fact;
-use crate::state::{BoardAction, Dispatch, Entry, State, Subject, on};
+use crate::state::{BoardAction, Dispatch, LogCell, State, Subject, on};
 use crate::widgets::{count, list, term};
 
 /// Shows the content of an entry, its progress, and the servers that have it.
-pub(crate) fn entry_facts(dispatch: &Dispatch, state: &State, entry: Entry) -> Html {
+pub(crate) fn entry_facts(dispatch: &Dispatch, state: &State, entry: LogCell) -> Html {
     let (view, subject) = (&*state.run.view, Subject::Entry(entry));
-    let Entry { server, index } = entry;
+    let LogCell { server, index } = entry;
     let found = view.servers.iter().find(|view| view.id == server);
     let entry = found.and_then(|server| server.log.iter().find(|entry| entry.id.index == index));
     let Some(entry) = entry else {

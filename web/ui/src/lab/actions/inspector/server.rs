@@ -6,7 +6,7 @@ use raftarium_sim::{ServerView, TraceHash, View, World};
 use yew::prelude::*;
 
 use crate::common::tried::use_loss;
-use crate::facts::chronicle::Verdict;
+use crate::facts::chronicle::WriteFate;
 use crate::facts::names;
 use crate::lab::actions::buttons;
 use crate::lab::actions::inspector::{fact, variable};
@@ -115,7 +115,7 @@ struct LossProps {
 /// A row with the fate of writes without the server.
 #[component]
 fn AfterLoss(props: &LossProps) -> Html {
-    let Some(Verdict { outcome, cause }) = use_loss(props.server) else { return fact("If it fails", "trying…") };
+    let Some(WriteFate { outcome, cause }) = use_loss(props.server) else { return fact("If it fails", "trying…") };
     let words = match outcome {
         Outcome::GoesOn => "writes go on",
         Outcome::Falters => "writes are slow or need luck",

@@ -10,7 +10,7 @@ use crate::fixture::{after, at, released, start};
 use crate::lab::actions::first;
 use crate::lab::actions::verbs::scene::action_of;
 use crate::lab::actions::verbs::table::VERBS;
-use crate::state::address::{self, Address, Asked};
+use crate::state::address::{self, Address, AddressContent};
 use crate::state::{Action, Extras, OpenAction, PanelAction, RunAction, Side, State, Subject};
 
 fn verb(state: &State, name: &str, subject: Subject) -> Action {
@@ -40,7 +40,7 @@ fn hashes(state: &State) -> [TraceHash; 2] {
 }
 
 fn opened(link: &str) -> Rc<State> {
-    let Ok(Asked::Run(stored, extras)) = address::parse(link) else { panic!("{link}") };
+    let Ok(AddressContent::Run(stored, extras)) = address::parse(link) else { panic!("{link}") };
     after(start(), [OpenAction::Open(stored, extras).into()])
 }
 

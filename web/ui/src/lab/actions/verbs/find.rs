@@ -10,9 +10,9 @@ use crate::common::library::listing::Row;
 use crate::common::library::shelf::{Card, Cards};
 use crate::common::questions::SIMILAR;
 use crate::forms::{Field, settings};
-use crate::lab::actions::verbs::places::{PLACES, Place};
+use crate::lab::actions::verbs::places::{Destination, PLACES};
 use crate::lab::actions::verbs::verb::{Does, Group, On};
-use crate::lab::actions::verbs::{Scene, VERBS, Verb, terms};
+use crate::lab::actions::verbs::{VERBS, Verb, VerbContext, terms};
 use crate::questions::Questions;
 use crate::state::{Action, OpenAction, Shelf, Subject, Wanted};
 use crate::widgets::glossary::Glossary;
@@ -31,7 +31,7 @@ const BY_OTHER_WORD: u32 = 3;
 
 /// The groups of the results. The group with the best match comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Kind {
+pub(crate) enum MatchGroup {
     Actions,
     Tools,
     Why,
@@ -42,7 +42,7 @@ pub(crate) enum Kind {
     Questions,
 }
 
-impl Kind {
+impl MatchGroup {
     /// Returns the heading.
     pub(crate) const fn name(self) -> &'static str {
         match self {
@@ -71,7 +71,7 @@ impl Kind {
 /// A result of the search.
 #[derive(Clone, Debug)]
 pub(crate) struct Hit {
-    pub(crate) kind: Kind,
+    pub(crate) kind: MatchGroup,
     pub(crate) name: String,
     pub(crate) says: String,
     pub(crate) key: Option<&'static str>,
@@ -82,7 +82,7 @@ pub(crate) struct Hit {
 
 impl Hit {
     /// Returns the result for a row of the library.
-    pub(super) fn of_row(kind: Kind, row: Row) -> Self {
+    pub(super) fn of_row(kind: MatchGroup, row: Row) -> Self {
         let gives = Gives::Action(OpenAction::Want(row.wanted).into());
         Self { kind, name: row.title, says: row.text, key: None, refused: false, gives }
     }
@@ -94,7 +94,7 @@ pub(crate) enum Gives {
     Action(Action),
     /// Opens the form with all settings, at the field with this identifier.
     Setting(String),
-    Place(&'static Place),
+    Place(&'static Destination),
     /// Lists the objects for the action with this general name.
     Objects(String),
 }
@@ -112,7 +112,7 @@ pub(crate) struct Wish<'a> {
 
 /// Returns everything that matches every word of the text, best matches first within each group. Without any words,
 /// returns the actions for the `selected` object and for the cluster.
-pub(crate) fn find(scene: &Scene<'_>, wish: Wish<'_>, selected: Subject) -> Vec<Hit> {
+pub(crate) fn find(scene: &VerbContext<'_>, wish: Wish<'_>, selected: Subject) -> Vec<Hit> {
     let words = words(wish.text);
     let mut found = verbs(scene, wish.of, &words, selected);
     if wish.of.is_none() {
@@ -126,10 +126,10 @@ pub(crate) fn find(scene: &Scene<'_>, wish: Wish<'_>, selected: Subject) -> Vec<
             found.extend(wish.stories.iter().flat_map(|&(shelf, cards)| stories(shelf, cards, wish.glossary, &words)));
         }
     }
-    let best = |kind: Kind| found.iter().filter(|(_, hit)| hit.kind == kind).map(|(score, _)| *score).min();
+    let best = |kind: MatchGroup| found.iter().filter(|(_, hit)| hit.kind == kind).map(|(score, _)| *score).min();
     // Without any words, no result is better than another. Possible actions then come first.
     let place = |(score, hit): &(u32, Hit)| (best(hit.kind), hit.kind, words.is_empty() && hit.refused, *score);
-    let places: Vec<(Option<u32>, Kind, bool, u32)> = found.iter().map(place).collect();
+    let places: Vec<(Option<u32>, MatchGroup, bool, u32)> = found.iter().map(place).collect();
     let mut sorted: Vec<_> = places.into_iter().zip(found).collect();
     sorted.order_by_key(|(place, _)| *place);
     sorted.into_iter().map(|(_, (_, hit))| hit).collect()
@@ -184,7 +184,7 @@ pub(super) fn after_actions(score: u32, words: &[String]) -> u32 {
 
 /// Returns the actions and questions. If the text names no object, an action that fits several ones appears once, and
 /// `of` then lists them.
-fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subject) -> Vec<(u32, Hit)> {
+fn verbs(scene: &VerbContext<'_>, of: Option<&str>, words: &[String], selected: Subject) -> Vec<(u32, Hit)> {
     let named = |word: &String| {
         let number = word.strip_prefix(['s', 'c']);
         number.is_some_and(|number| !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit()))
@@ -240,11 +240,11 @@ fn verbs(scene: &Scene<'_>, of: Option<&str>, words: &[String], selected: Subjec
         let hit = if is_other && open.iter().any(is_open) {
             let name = if matches!(verb.does, Does::Why(_)) { general.clone() } else { format!("{general}…") };
             let (says, gives) = (verb.says.to_owned(), Gives::Objects(general));
-            Hit { kind: Kind::of_verb(verb), name, says, key: None, refused: false, gives }
+            Hit { kind: MatchGroup::of_verb(verb), name, says, key: None, refused: false, gives }
         } else {
             let refusal = scene.refusal(verb, subject);
             Hit {
-                kind: Kind::of_verb(verb),
+                kind: MatchGroup::of_verb(verb),
                 name,
                 refused: refusal.is_some(),
                 says: refusal.unwrap_or_else(|| verb.says.to_owned()),
@@ -281,16 +281,19 @@ fn subjects(view: &View, words: &[String], selected: Subject) -> Vec<Subject> {
 }
 
 fn places(words: &[String]) -> Vec<(u32, Hit)> {
-    let hit = |place: &'static Place| {
+    let hit = |place: &'static Destination| {
         let (name, says) = (place.name.to_owned(), place.says.to_owned());
         let score = near(score(place.name, place.also, words)?, 1);
-        Some((score, Hit { kind: Kind::Views, name, says, key: None, refused: false, gives: Gives::Place(place) }))
+        Some((
+            score,
+            Hit { kind: MatchGroup::Views, name, says, key: None, refused: false, gives: Gives::Place(place) },
+        ))
     };
     PLACES.iter().filter_map(hit).collect()
 }
 
 /// Returns the settings of the servers.
-fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
+fn fields(scene: &VerbContext<'_>, words: &[String]) -> Vec<(u32, Hit)> {
     let Some(now) = scene.view.servers.first().and_then(|server| scene.world.settings(server.id)) else {
         return Vec::new();
     };
@@ -300,7 +303,7 @@ fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
         let score = near(score(&field.label, &also, words)?, 1).max(best_after_actions(words));
         let says = if field.help.is_empty() { "Change this setting of all servers.".to_owned() } else { field.help };
         let (name, gives) = (format!("{}…", field.label), Gives::Setting(field.id));
-        Some((score, Hit { kind: Kind::Settings, name, says, key: None, refused: false, gives }))
+        Some((score, Hit { kind: MatchGroup::Settings, name, says, key: None, refused: false, gives }))
     };
     settings::of(now).into_iter().filter_map(hit).collect()
 }
@@ -310,7 +313,7 @@ fn fields(scene: &Scene<'_>, words: &[String]) -> Vec<(u32, Hit)> {
 fn similar_questions(wish: Wish<'_>, words: &[String]) -> Vec<(u32, Hit)> {
     let score = after_actions(BY_OTHER_WORD * words.len() as u32, words);
     let hit = |entry: &Entry| Hit {
-        kind: Kind::Questions,
+        kind: MatchGroup::Questions,
         name: entry.question.clone(),
         says: format!("{} ({})", entry.answer, entry.section),
         key: None,
@@ -328,7 +331,7 @@ fn stories(shelf: Shelf, cards: &Cards, glossary: &Glossary, words: &[String]) -
         let long = || score("", &format!("{} {group} {}", card.look, card.source).to_ascii_lowercase(), words);
         let also = keywords::of_card(card, glossary);
         let score = score(&card.title, &also, words).or_else(|| Some(long()? + 6))?;
-        Some((after_actions(score, words), Hit::of_row(Kind::Lessons, Row::of_card(shelf, card))))
+        Some((after_actions(score, words), Hit::of_row(MatchGroup::Lessons, Row::of_card(shelf, card))))
     };
     let mut found: Vec<(u32, Hit)> = cards.cards.iter().filter_map(hit).collect();
     found.order_by_key(|(score, _)| *score);
@@ -355,7 +358,7 @@ mod tests {
         let stories: Vec<(Shelf, &Cards)> = shelves.iter().map(|(shelf, cards)| (*shelf, cards)).collect();
         let glossary = fixture::glossary();
         let wish = Wish { text, of, stories: &stories, questions: &QUESTIONS, glossary: &glossary };
-        find(&Scene::of(&view, timeline.world()), wish, selected)
+        find(&VerbContext::of(&view, timeline.world()), wish, selected)
     }
 
     fn names(text: &str, selected: Subject) -> Vec<String> {
@@ -472,9 +475,9 @@ mod tests {
             ("reconfiguration", "membership change", "Changing the members"),
         ] {
             let found = hits(text, None, Subject::Cluster);
-            assert!(found.iter().any(|hit| hit.kind == Kind::Glossary && hit.name == term), "{text}: {term}");
+            assert!(found.iter().any(|hit| hit.kind == MatchGroup::Glossary && hit.name == term), "{text}: {term}");
             assert!(
-                found.iter().any(|hit| hit.kind == Kind::Lessons && hit.name.ends_with(lesson)),
+                found.iter().any(|hit| hit.kind == MatchGroup::Lessons && hit.name.ends_with(lesson)),
                 "{text}: {lesson}"
             );
         }
@@ -510,7 +513,7 @@ mod tests {
     #[test]
     fn results_are_grouped_and_a_group_appears_once() {
         for text in ["flap", "leader", "disk", "s3", "etcd", "vote"] {
-            let mut kinds: Vec<Kind> = hits(text, None, Subject::Cluster).iter().map(|hit| hit.kind).collect();
+            let mut kinds: Vec<MatchGroup> = hits(text, None, Subject::Cluster).iter().map(|hit| hit.kind).collect();
             kinds.dedup();
             let all = kinds.len();
             kinds.sort();

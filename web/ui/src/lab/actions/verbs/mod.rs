@@ -8,7 +8,7 @@ pub(crate) mod table;
 mod terms;
 pub(crate) mod verb;
 
-pub(crate) use crate::lab::actions::verbs::scene::Scene;
+pub(crate) use crate::lab::actions::verbs::scene::VerbContext;
 pub(crate) use crate::lab::actions::verbs::table::VERBS;
 pub(crate) use crate::lab::actions::verbs::verb::{Group, On, Verb};
 
@@ -48,7 +48,7 @@ impl Subject {
 
 /// Returns the verbs that fit the current state of `subject`, in groups. Possible ones come first. The inspector shows the
 /// first group as buttons.
-pub(crate) fn menu(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<Item>)> {
+pub(crate) fn menu(scene: &VerbContext<'_>, subject: Subject) -> Vec<(Group, Vec<Item>)> {
     let mut menu = Vec::new();
     for (group, verbs) in grouped(scene, subject) {
         let mut items = items(scene, subject, &verbs);
@@ -59,7 +59,7 @@ pub(crate) fn menu(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<Item>
 }
 
 /// Returns the verbs that fit `subject`, in their groups.
-pub(crate) fn grouped(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<&'static Verb>)> {
+pub(crate) fn grouped(scene: &VerbContext<'_>, subject: Subject) -> Vec<(Group, Vec<&'static Verb>)> {
     let mut groups: Vec<(Group, Vec<&'static Verb>)> = Vec::new();
     // The page has its own buttons for the last groups.
     let fits = |verb: &&Verb| {
@@ -76,7 +76,7 @@ pub(crate) fn grouped(scene: &Scene<'_>, subject: Subject) -> Vec<(Group, Vec<&'
 }
 
 /// Returns the items for `verbs`, in the same order. Each is checked against the world, which takes time.
-pub(crate) fn items(scene: &Scene<'_>, subject: Subject, verbs: &[&'static Verb]) -> Vec<Item> {
+pub(crate) fn items(scene: &VerbContext<'_>, subject: Subject, verbs: &[&'static Verb]) -> Vec<Item> {
     let mut items = Vec::new();
     for &verb in verbs {
         let name = subject.fill(verb.name, "") + verb.ellipsis();
@@ -92,7 +92,7 @@ pub(crate) fn named(full: &str) -> &'static Verb {
 }
 
 /// Returns the verb for a keyboard shortcut. The verbs of the selected `subject` come before those of the cluster.
-pub(crate) fn by_key(scene: &Scene<'_>, subject: Subject, key: &str) -> Option<(&'static Verb, Subject)> {
+pub(crate) fn by_key(scene: &VerbContext<'_>, subject: Subject, key: &str) -> Option<(&'static Verb, Subject)> {
     let of = |subject: Subject| {
         let meant = |verb: &&Verb| verb.on == subject.on() && verb.key == Some(key) && scene.fits(verb, subject);
         VERBS.iter().find(meant).map(|verb| (verb, subject))
@@ -109,11 +109,11 @@ mod tests {
     use crate::facts::names;
     use crate::fixture;
     use crate::forms::{Sheet, Value};
-    use crate::state::{Action, Entry, NoticeAction, PanelAction, RunAction};
+    use crate::state::{Action, LogCell, NoticeAction, PanelAction, RunAction};
 
-    fn with_scene<T>(timeline: &Timeline, look: impl FnOnce(&Scene<'_>, &View) -> T) -> T {
+    fn with_scene<T>(timeline: &Timeline, look: impl FnOnce(&VerbContext<'_>, &View) -> T) -> T {
         let view = timeline.view();
-        look(&Scene::of(&view, timeline.world()), &view)
+        look(&VerbContext::of(&view, timeline.world()), &view)
     }
 
     fn all_subjects(view: &View) -> Vec<Subject> {
@@ -122,7 +122,7 @@ mod tests {
             Subject::Server(NodeId(2)),
             Subject::Link(NodeId(1), NodeId(2)),
             Subject::Packet(view.packets.first().expect("a message is in flight").id),
-            Subject::Entry(Entry { server: NodeId(1), index: LogIndex(1) }),
+            Subject::Entry(LogCell { server: NodeId(1), index: LogIndex(1) }),
             Subject::Client(ClientId(1)),
         ]
     }

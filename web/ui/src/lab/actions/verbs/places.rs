@@ -10,7 +10,7 @@ use crate::state::{BoardAction, Dispatch, Page, PlaceAction};
 
 /// A panel, a tool or another view of the page.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Place {
+pub(crate) struct Destination {
     pub(crate) name: &'static str,
     pub(crate) says: &'static str,
     /// Other search terms.
@@ -33,62 +33,62 @@ enum Go {
     Lecture,
 }
 
-pub(crate) static PLACES: [Place; 10] = [
-    Place {
+pub(crate) static PLACES: [Destination; 10] = [
+    Destination {
         name: "Whiteboard",
         says: "Type or paste logs, and take each step by hand. See who can win, and which entries can be lost.",
         also: "edit log logs manual manually timers by hand paste question figure exam answer",
         go: Go::Whiteboard,
     },
-    Place {
+    Destination {
         name: "What if a rule changes?",
         says: "Change a rule of Raft on an empty whiteboard, and search for the shortest run that does harm.",
         also: "goes wrong harm counterexample model checker votes win copies commit without empty",
         go: Go::EmptyBoard,
     },
-    Place {
+    Destination {
         name: "What made it go wrong?",
         says: "Find the events that led to an outage or to a broken rule.",
         also: "post-mortem postmortem root cause incident hindsight analysis debug why blame",
         go: Go::Tool("status"),
     },
-    Place {
+    Destination {
         name: "Safety rules",
         says: "List the rules that the simulator checks after every event.",
         also: "invariant property violation check correct",
         go: Go::Panel("status"),
     },
-    Place {
+    Destination {
         name: "Presenter view",
         says: "Show only the cluster, the logs and the text, for a projector.",
         also: "projector slides beamer talk lecture teach class full screen present",
         go: Go::Link(share::present),
     },
-    Place {
+    Destination {
         name: "Make a lecture",
         says: "Put lessons, attacks, whiteboards and questions in order, and give your class one link.",
         also: "teach teacher plan class course qr code handout quiz exercise print csv",
         go: Go::Lecture,
     },
-    Place {
+    Destination {
         name: "Embed in slides",
         says: "Copy the HTML code of a frame that shows this moment.",
         also: "iframe website blog presentation powerpoint share",
         go: Go::Link(share::embed),
     },
-    Place {
+    Destination {
         name: "Share…",
         says: "Copy a link to this moment, or save or open a file.",
         also: "link url address copy send export import load open file",
         go: Go::Panel("share"),
     },
-    Place {
+    Destination {
         name: "Settings of this page…",
         says: "Choose the theme, large type, shortcuts, and announcements for screen readers.",
         also: "dark light theme font zoom projector contrast keys accessibility",
         go: Go::Panel("page-settings"),
     },
-    Place {
+    Destination {
         name: "Build your own Raft",
         says: "Program Raft in seven steps, and watch it break.",
         also: "implement code editor javascript programming",
@@ -96,7 +96,7 @@ pub(crate) static PLACES: [Place; 10] = [
     },
 ];
 
-impl Place {
+impl Destination {
     /// Goes there.
     pub(crate) fn visit(&self, dispatch: &Dispatch) {
         match self.go {

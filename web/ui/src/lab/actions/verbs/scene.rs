@@ -19,7 +19,7 @@ use crate::state::{About, Action, NoticeAction, PanelAction, RunAction, Schedule
 
 /// The current state, as far as verbs depend on it.
 #[derive(Clone, Copy)]
-pub(crate) struct Scene<'a> {
+pub(crate) struct VerbContext<'a> {
     pub(crate) view: &'a View,
     pub(crate) world: &'a World,
     pub(crate) chaos: Option<Chaos>,
@@ -32,7 +32,7 @@ pub(crate) struct Scene<'a> {
     is_compared: bool,
 }
 
-impl<'a> Scene<'a> {
+impl<'a> VerbContext<'a> {
     /// Returns a scene with nothing but the cluster.
     #[cfg(test)]
     pub(crate) fn of(view: &'a View, world: &'a World) -> Self {
@@ -41,10 +41,10 @@ impl<'a> Scene<'a> {
 }
 
 /// Calls `look` with the data that menus and forms need.
-pub(crate) fn with_scene<T>(state: &State, look: impl FnOnce(&Scene<'_>) -> T) -> T {
+pub(crate) fn with_scene<T>(state: &State, look: impl FnOnce(&VerbContext<'_>) -> T) -> T {
     let (view, chaos, schedule) = (&*state.run.view, state.run.chaos, &state.run.schedule[..]);
     let (table, digest, is_compared) = (state.panels.table, Some(&*state.run.digest), state.run.other.is_some());
-    state.run.with_world(|world| look(&Scene { view, world, chaos, schedule, table, digest, is_compared }))
+    state.run.with_world(|world| look(&VerbContext { view, world, chaos, schedule, table, digest, is_compared }))
 }
 
 /// Returns the action for a verb at this moment.
@@ -52,7 +52,7 @@ pub(crate) fn action_of(state: &State, verb: &Verb, subject: Subject) -> Action 
     with_scene(state, |scene| scene.action(verb, subject))
 }
 
-impl Scene<'_> {
+impl VerbContext<'_> {
     /// Returns the action for a verb on `subject`. If the verb is impossible, the action explains why.
     pub(crate) fn action(&self, verb: &Verb, subject: Subject) -> Action {
         match (verb.does, subject) {

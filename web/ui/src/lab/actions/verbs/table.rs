@@ -18,7 +18,7 @@ use crate::lab::actions::verbs::verb::Group::{
 };
 use crate::lab::actions::verbs::verb::{On, Verb, client, cluster, entry, link, packet, server, tool, why};
 use crate::state::panels::Tool;
-use crate::state::{Action, BoardAction, Entry, PanelAction, PlaceAction, PlaybackAction, RunAction, Shelf, Table};
+use crate::state::{Action, BoardAction, LogCell, PanelAction, PlaceAction, PlaybackAction, RunAction, Shelf, Table};
 
 /// 10 %, in parts per million.
 const TENTH_PPM: i32 = 100_000;
@@ -134,7 +134,7 @@ pub(crate) static VERBS: &[Verb] = &[
     why(On::Packet, Asks::Held, ("Why is it held?", "Why is {} held?"), "Show why the message does not move.", "reason cause explain"),
     why(On::Packet, Asks::Sent, ("Why was it sent?", "Why was {} sent?"), "Show the events that led to the message.", "reason cause explain rejected").key("w"),
 
-    entry(First, ("Flip a bit", "Flip a bit in {}"), "The entry is damaged on disk. The server notices it at the next start.", "corrupt bit rot damage", |Entry { server, index }| one(Command::FlipBit { server, index: Some(index) })),
+    entry(First, ("Flip a bit", "Flip a bit in {}"), "The entry is damaged on disk. The server notices it at the next start.", "corrupt bit rot damage", |LogCell { server, index }| one(Command::FlipBit { server, index: Some(index) })),
     why(On::Entry, Asks::NotCommitted, ("Why is it not committed?", "Why is {} not committed?"), "Show which servers lack the entry, or which rule delays the commit.", "reason cause explain commit majority").key("w"),
     why(On::Entry, Asks::NotDurable, ("Why is it not on disk?", "Why is {} not on disk?"), "Show how far the disk has written the entry.", "reason cause explain durable fsync"),
     why(On::Entry, Asks::NotApplied, ("Why is it not applied?", "Why is {} not applied?"), "Show which step is missing.", "reason cause explain apply"),

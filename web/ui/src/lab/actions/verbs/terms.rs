@@ -4,7 +4,7 @@
 
 use crate::common::library::keywords;
 use crate::common::library::listing::Row;
-use crate::lab::actions::verbs::find::{Hit, Kind, after_actions, score};
+use crate::lab::actions::verbs::find::{Hit, MatchGroup, after_actions, score};
 use crate::state::Wanted;
 use crate::widgets::glossary::Glossary;
 
@@ -38,7 +38,7 @@ pub(super) fn chinese_tour(words: &[String]) -> Vec<(u32, Hit)> {
         if words.iter().any(|word| word.contains(topic)) {
             let (wanted, text) = (Wanted::tour_at(screen, "zh-Hans"), "十分钟看懂 Raft".to_owned());
             let row = Row { wanted, title: topic.to_owned(), source: String::new(), text };
-            found.push((after_actions(0, words), Hit::of_row(Kind::Lessons, row)));
+            found.push((after_actions(0, words), Hit::of_row(MatchGroup::Lessons, row)));
         }
     }
     found
@@ -48,7 +48,7 @@ pub(super) fn chinese_tour(words: &[String]) -> Vec<(u32, Hit)> {
 pub(super) fn tour(glossary: &Glossary, words: &[String]) -> Option<(u32, Hit)> {
     let row = Row::of_tour();
     let score = score(&row.title, &keywords::of_tour(glossary), words)?;
-    Some((after_actions(score, words), Hit::of_row(Kind::Lessons, row)))
+    Some((after_actions(score, words), Hit::of_row(MatchGroup::Lessons, row)))
 }
 
 /// Returns the definitions whose terms match the words, with their scores.
@@ -64,7 +64,7 @@ pub(super) fn definitions(glossary: &Glossary, words: &[String]) -> Vec<(u32, Hi
     let mut found = Vec::new();
     for definition in glossary.alphabetical() {
         if let Some(score) = score(&definition.name, &definition.spellings(), &term) {
-            found.push((after_actions(score, &term), Hit::of_row(Kind::Glossary, Row::of_term(definition))));
+            found.push((after_actions(score, &term), Hit::of_row(MatchGroup::Glossary, Row::of_term(definition))));
         }
     }
     found

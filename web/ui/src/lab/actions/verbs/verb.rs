@@ -4,19 +4,19 @@ use raftarium_sim::core::NodeId;
 use raftarium_sim::why::Asks;
 use raftarium_sim::{ClientId, PacketAct};
 
-use crate::lab::actions::verbs::scene::Scene;
+use crate::lab::actions::verbs::scene::VerbContext;
 use crate::state::panels::Tool;
-use crate::state::{Action, Entry, Subject};
+use crate::state::{Action, LogCell, Subject};
 
 /// The effect of a verb on its object.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Does {
-    Server(fn(&Scene<'_>, NodeId) -> Action),
-    Link(fn(&Scene<'_>, NodeId, NodeId) -> Action),
+    Server(fn(&VerbContext<'_>, NodeId) -> Action),
+    Link(fn(&VerbContext<'_>, NodeId, NodeId) -> Action),
     Packet(PacketAct),
-    Entry(fn(Entry) -> Action),
+    Entry(fn(LogCell) -> Action),
     Client(fn(ClientId) -> Action),
-    Cluster(fn(&Scene<'_>) -> Action),
+    Cluster(fn(&VerbContext<'_>) -> Action),
     /// Asks a question.
     Why(Asks),
     /// Opens a tool.
@@ -113,7 +113,7 @@ pub(crate) struct Verb {
     pub(crate) asks_more: bool,
     pub(crate) does: Does,
     /// Whether the verb belongs in a menu now. For example, a menu contains only one of Crash and Restart.
-    pub(crate) fits: fn(&Scene<'_>, Subject) -> bool,
+    pub(crate) fits: fn(&VerbContext<'_>, Subject) -> bool,
 }
 
 /// The short name and the full name.
@@ -133,12 +133,12 @@ macro_rules! verbs_on {
     };
 }
 
-verbs_on!(server, Server, fn(&Scene<'_>, NodeId) -> Action);
-verbs_on!(link, Link, fn(&Scene<'_>, NodeId, NodeId) -> Action);
+verbs_on!(server, Server, fn(&VerbContext<'_>, NodeId) -> Action);
+verbs_on!(link, Link, fn(&VerbContext<'_>, NodeId, NodeId) -> Action);
 verbs_on!(packet, Packet, PacketAct);
-verbs_on!(entry, Entry, fn(Entry) -> Action);
+verbs_on!(entry, LogCell, fn(LogCell) -> Action);
 verbs_on!(client, Client, fn(ClientId) -> Action);
-verbs_on!(cluster, Cluster, fn(&Scene<'_>) -> Action);
+verbs_on!(cluster, Cluster, fn(&VerbContext<'_>) -> Action);
 
 /// Creates a question.
 pub(crate) const fn why(on: On, asks: Asks, names: Names, says: Text, also: Text) -> Verb {
@@ -164,7 +164,7 @@ impl Verb {
         if self.asks_more { "…" } else { "" }
     }
 
-    pub(crate) const fn when(self, fits: fn(&Scene<'_>, Subject) -> bool) -> Self {
+    pub(crate) const fn when(self, fits: fn(&VerbContext<'_>, Subject) -> bool) -> Self {
         Self { fits, ..self }
     }
 }

@@ -10,15 +10,15 @@ use crate::browser::files;
 use crate::browser::worker::{self, Calculation};
 use crate::common::share::tell;
 use crate::lab::time_link::time_link;
-use crate::lab::tools::operate::task::{Answer, Drawn, Kind, Message, Task};
+use crate::lab::tools::operate::task::{CalculationKind, CalculationMessage, CalculationResult, Drawn, Task};
 use crate::state::{Dispatch, PlaybackAction, latest, use_dispatch};
 
 #[derive(Clone, PartialEq)]
-enum Stage {
+enum CalculationStatus {
     Idle,
     /// The number of finished parts, and the number of all parts or 0.
     Running(u32, u32),
-    Done(Rc<Answer>),
+    Done(Rc<CalculationResult>),
     Failed,
 }
 
@@ -27,14 +27,14 @@ pub(crate) struct Props {
     /// The text of the button.
     pub(crate) name: &'static str,
     pub(crate) says: &'static str,
-    pub(crate) kind: Kind,
+    pub(crate) kind: CalculationKind,
 }
 
 /// The button, then the progress, and then the result. The calculation runs on another thread.
 #[component]
 pub(crate) fn Calculate(props: &Props) -> Html {
     let dispatch = use_dispatch();
-    let stage = use_state_eq(|| Stage::Idle);
+    let stage = use_state_eq(|| CalculationStatus::Idle);
     let running = use_mut_ref(|| None::<Calculation>);
     let start = {
         let (dispatch, stage, running, kind) = (dispatch.clone(), stage.setter(), Rc::clone(&running), props.kind);
@@ -44,12 +44,12 @@ pub(crate) fn Calculate(props: &Props) -> Html {
             let hear = stage.clone();
             let calculation = Calculation::start(&text, move |message| {
                 hear.set(match worker::decode(&message) {
-                    Some(Message::Progress(done, all)) => Stage::Running(done, all),
-                    Some(Message::Done(answer)) => Stage::Done(Rc::new(answer)),
-                    None => Stage::Failed,
+                    Some(CalculationMessage::Progress(done, all)) => CalculationStatus::Running(done, all),
+                    Some(CalculationMessage::Done(answer)) => CalculationStatus::Done(Rc::new(answer)),
+                    None => CalculationStatus::Failed,
                 });
             });
-            stage.set(if calculation.is_ok() { Stage::Running(0, 0) } else { Stage::Failed });
+            stage.set(if calculation.is_ok() { CalculationStatus::Running(0, 0) } else { CalculationStatus::Failed });
             *running.borrow_mut() = calculation.ok();
         })
     };
@@ -57,12 +57,12 @@ pub(crate) fn Calculate(props: &Props) -> Html {
         let (stage, running) = (stage.setter(), Rc::clone(&running));
         Callback::from(move |_: MouseEvent| {
             *running.borrow_mut() = None;
-            stage.set(Stage::Idle);
+            stage.set(CalculationStatus::Idle);
         })
     };
     let result = match &*stage {
-        Stage::Idle => html! { <span class="muted">{ props.says }</span> },
-        Stage::Running(done, all) => html! {
+        CalculationStatus::Idle => html! { <span class="muted">{ props.says }</span> },
+        CalculationStatus::Running(done, all) => html! {
             <>
                 if *all > 0 {
                     <progress aria-label={props.name} value={done.to_string()} max={all.to_string()} />
@@ -72,12 +72,14 @@ pub(crate) fn Calculate(props: &Props) -> Html {
                 <button type="button" class="button small" onclick={cancel}>{ "Cancel" }</button>
             </>
         },
-        Stage::Done(answer) => shown(&dispatch, answer),
-        Stage::Failed => html! { <p role="status">{ "The calculation failed. Reload the page, and try again." }</p> },
+        CalculationStatus::Done(answer) => shown(&dispatch, answer),
+        CalculationStatus::Failed => {
+            html! { <p role="status">{ "The calculation failed. Reload the page, and try again." }</p> }
+        }
     };
     html! {
         <div class="calculate">
-            if !matches!(*stage, Stage::Running(..)) {
+            if !matches!(*stage, CalculationStatus::Running(..)) {
                 <button type="button" class="button small" onclick={start}>{ props.name }</button>
             }
             { result }
@@ -85,7 +87,7 @@ pub(crate) fn Calculate(props: &Props) -> Html {
     }
 }
 
-fn shown(dispatch: &Dispatch, answer: &Answer) -> Html {
+fn shown(dispatch: &Dispatch, answer: &CalculationResult) -> Html {
     let events = answer.events.iter().map(|(at, text)| {
         html! { <li key={*at}>{ time_link(dispatch, Instant::from_micros(*at)) }<p>{ text }</p></li> }
     });

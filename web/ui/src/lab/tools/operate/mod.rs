@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use crate::lab::time_link::time_link;
 use crate::lab::tools::operate::calculate::Calculate;
-use crate::lab::tools::operate::task::Kind;
+use crate::lab::tools::operate::task::CalculationKind;
 use crate::state::lab::tools::Order;
 use crate::state::{Dispatch, Operating, RunAction, on, use_dispatch};
 
@@ -105,7 +105,7 @@ fn plan(dispatch: &Dispatch, status: &ClusterStatus, operating: &Operating) -> H
             }
             { plan_controls(dispatch, status, operating) }
             if !steps.is_empty() {
-                <Calculate {key} name="Rehearse" says="Try these steps 200 times while a server crashes." kind={Kind::Rehearsal} />
+                <Calculate {key} name="Rehearse" says="Try these steps 200 times while a server crashes." kind={CalculationKind::Rehearsal} />
             }
         </>
     }

@@ -14,7 +14,7 @@ use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::swarm::rehearsal::{Rehearsal, Rehearsed};
 use serde::{Deserialize, Serialize};
 
-use crate::lab::tools::operate::task::Answer;
+use crate::lab::tools::operate::task::CalculationResult;
 use crate::state::lab::tools::cluster_status;
 use crate::state::{LiveRun, Operating};
 
@@ -76,7 +76,7 @@ impl ShownPlan {
     }
 
     /// Carries out the plan `count` times, each time with one random crash.
-    pub(super) fn rehearse(&self, count: u32, progress: impl Fn(u32, u32)) -> Answer {
+    pub(super) fn rehearse(&self, count: u32, progress: impl Fn(u32, u32)) -> CalculationResult {
         let goal = self.wanted.clone().map_or_else(|| Goal::Restarts(self.restarts.clone()), Goal::Members);
         let rehearsal = Rehearsal { members: self.members.clone(), goal, down: self.unreachable.clone(), crashes: 1 };
 
@@ -88,7 +88,7 @@ impl ShownPlan {
 
         let mut table = vec![["step", "usual time", "longest time without a leader"].map(str::to_owned).to_vec()];
         table.extend(self.steps.iter().map(|ShownStep(step)| self.row(*step, &all)));
-        Answer { says: summary(&all), table, ..Answer::default() }
+        CalculationResult { says: summary(&all), table, ..CalculationResult::default() }
     }
 
     fn row(&self, step: Step, all: &[Rehearsed]) -> Vec<String> {
@@ -157,7 +157,7 @@ mod tests {
     }
 
     /// Sends the plan through JSON, as the page does.
-    fn rehearsed(state: &State) -> Answer {
+    fn rehearsed(state: &State) -> CalculationResult {
         let text = crate::browser::worker::encode(&ShownPlan::of(&state.run));
         crate::browser::worker::decode::<ShownPlan>(&text).expect("just written").rehearse(4, |_, _| ())
     }

@@ -17,7 +17,7 @@ use crate::state::State;
 
 /// The kinds of calculations.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum CalculationKind {
     Hindsight,
     Rehearsal,
     Elections,
@@ -38,16 +38,16 @@ pub(crate) enum Task {
     /// How does a plan fare while a server crashes?
     Rehearsal(Box<ShownPlan>),
     Elections {
-        cluster: Cluster,
+        cluster: ClusterSpeed,
     },
     Load {
-        cluster: Cluster,
+        cluster: ClusterSpeed,
     },
 }
 
 /// The speed of the displayed cluster.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct Cluster {
+pub(crate) struct ClusterSpeed {
     servers: u32,
     latency: Duration,
     write: Duration,
@@ -55,15 +55,15 @@ pub(crate) struct Cluster {
 
 /// A message of a calculation.
 #[derive(Serialize, Deserialize)]
-pub(crate) enum Message {
+pub(crate) enum CalculationMessage {
     /// The number of finished parts, and the number of all parts. It is 0 if nobody knows.
     Progress(u32, u32),
-    Done(Answer),
+    Done(CalculationResult),
 }
 
 /// The result of a calculation.
 #[derive(Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Answer {
+pub(crate) struct CalculationResult {
     pub(crate) says: String,
     /// Events with their times in microseconds.
     pub(crate) events: Vec<(u64, String)>,
@@ -92,7 +92,7 @@ const REHEARSALS: u32 = 200;
 /// The number of crashes for each range of election timeouts.
 const CRASHES: u32 = 200;
 
-impl Cluster {
+impl ClusterSpeed {
     pub(crate) fn of(setup: &Setup) -> Self {
         Self {
             servers: setup.servers,
@@ -108,24 +108,24 @@ impl Cluster {
 
 impl Task {
     /// Returns a calculation for the displayed run.
-    pub(crate) fn new(kind: Kind, state: &State) -> Self {
-        let cluster = Cluster::of(&state.run.setup);
+    pub(crate) fn new(kind: CalculationKind, state: &State) -> Self {
+        let cluster = ClusterSpeed::of(&state.run.setup);
         match kind {
-            Kind::Hindsight => Self::Hindsight {
+            CalculationKind::Hindsight => Self::Hindsight {
                 run: state.run.shared(None).to_json(),
                 until_us: state.playback.now.as_micros(),
                 troubles: state
                     .run
                     .with_world(|world| troubles(&state.run.digest.chronicle, world, state.playback.now)),
             },
-            Kind::Elections => Self::Elections { cluster },
-            Kind::Load => Self::Load { cluster },
-            Kind::Rehearsal => Self::Rehearsal(Box::new(ShownPlan::of(&state.run))),
+            CalculationKind::Elections => Self::Elections { cluster },
+            CalculationKind::Load => Self::Load { cluster },
+            CalculationKind::Rehearsal => Self::Rehearsal(Box::new(ShownPlan::of(&state.run))),
         }
     }
 
     /// Does the work, and reports the number of finished parts and of all parts.
-    fn work(self, progress: impl Fn(u32, u32)) -> Answer {
+    fn work(self, progress: impl Fn(u32, u32)) -> CalculationResult {
         match self {
             Self::Hindsight { run, until_us, troubles } => {
                 hindsight(&run, Instant::from_micros(until_us), troubles, progress)
@@ -139,13 +139,18 @@ impl Task {
 
 /// Does the task of this worker, and sends the result to the page.
 pub(crate) fn run(task: &str) {
-    let send = |message: &Message| worker::tell(&worker::encode(message));
+    let send = |message: &CalculationMessage| worker::tell(&worker::encode(message));
     let task: Task = worker::decode(task).expect("the page wrote it");
-    let answer = task.work(|done, all| send(&Message::Progress(done, all)));
-    send(&Message::Done(answer));
+    let answer = task.work(|done, all| send(&CalculationMessage::Progress(done, all)));
+    send(&CalculationMessage::Done(answer));
 }
 
-fn hindsight(run: &str, until: Instant, troubles: Vec<(u64, String)>, progress: impl Fn(u32, u32)) -> Answer {
+fn hindsight(
+    run: &str,
+    until: Instant,
+    troubles: Vec<(u64, String)>,
+    progress: impl Fn(u32, u32),
+) -> CalculationResult {
     let run = Shared::from_json(run).expect("the page wrote it").run;
     let mut moments = 0;
     let bad = |moment: &Moment| {
@@ -156,7 +161,11 @@ fn hindsight(run: &str, until: Instant, troubles: Vec<(u64, String)>, progress: 
     };
     let Ok(Some(found)) = hindsight::find(&run, until, FUTURES, bad) else {
         let rest = if troubles.is_empty() { "and no fault lasts." } else { "but this went wrong:" };
-        return Answer { says: format!("So far, no rule is broken, {rest}"), events: troubles, ..Answer::default() };
+        return CalculationResult {
+            says: format!("So far, no rule is broken, {rest}"),
+            events: troubles,
+            ..CalculationResult::default()
+        };
     };
     let percent = |bad: u32| bad * 100 / FUTURES;
     let turns = found.turns.iter().map(|turn| {
@@ -174,10 +183,10 @@ fn hindsight(run: &str, until: Instant, troubles: Vec<(u64, String)>, progress: 
     events.push((found.at.as_micros(), format!("{}.", found.outcome.words())));
     let share = |bad: u32| u64::from(bad) * 1_000_000 / u64::from(FUTURES);
     let odds = found.odds.iter().map(|odds| (odds.at.as_micros(), share(odds.bad)));
-    Answer { says: says.into(), events, table: Vec::new(), charts: vec![Chart::of_odds(odds).into()] }
+    CalculationResult { says: says.into(), events, table: Vec::new(), charts: vec![Chart::of_odds(odds).into()] }
 }
 
-fn elections(bench: &Bench, progress: impl Fn(u32, u32)) -> Answer {
+fn elections(bench: &Bench, progress: impl Fn(u32, u32)) -> CalculationResult {
     let ranges = bench.ranges();
     let all = u32::try_from(ranges.len()).unwrap_or(0) * CRASHES;
     let measure = |(place, timeouts): (u32, Timeouts)| {
@@ -192,10 +201,10 @@ fn elections(bench: &Bench, progress: impl Fn(u32, u32)) -> Answer {
     };
     let measured: Vec<Elections> = (0..).zip(ranges).map(measure).collect();
     let says = format!("For this network and these disks, choose {}.", bench.advice());
-    Answer { says, charts: vec![Chart::of_elections(&measured).into()], ..Answer::default() }
+    CalculationResult { says, charts: vec![Chart::of_elections(&measured).into()], ..CalculationResult::default() }
 }
 
-fn load(bench: &Bench, progress: impl Fn(u32, u32)) -> Answer {
+fn load(bench: &Bench, progress: impl Fn(u32, u32)) -> CalculationResult {
     let parts = Tuning::ALL.into_iter().flat_map(|tuning| CLIENTS.map(|clients| (tuning, clients)));
     let all = u32::try_from(Tuning::ALL.len() * CLIENTS.len()).unwrap_or(0);
     let measure = |(place, (tuning, clients))| {
@@ -205,7 +214,7 @@ fn load(bench: &Bench, progress: impl Fn(u32, u32)) -> Answer {
     let measured: Vec<Load> = (0..).zip(parts).filter_map(measure).collect();
     let says = "1 to 256 clients write at the same time, each as fast as it gets answers.".to_owned();
     let charts = vec![Chart::of_load(&measured).into(), Chart::of_latency(&measured).into()];
-    Answer { says, charts, ..Answer::default() }
+    CalculationResult { says, charts, ..CalculationResult::default() }
 }
 
 fn us(time: Duration) -> u64 {
@@ -226,7 +235,7 @@ mod tests {
     use crate::state::RunAction;
 
     /// Sends the task as a text, as the page does.
-    fn answer(task: &Task) -> Answer {
+    fn answer(task: &Task) -> CalculationResult {
         let text = worker::encode(task);
         let task: Task = worker::decode(&text).expect("just written");
         task.work(|done, all| assert!(all == 0 || done <= all, "{done} of {all}"))
@@ -234,7 +243,7 @@ mod tests {
 
     #[test]
     fn a_measurement_has_charts() {
-        let cluster = Cluster::of(&Setup { servers: 3, ..Setup::default() });
+        let cluster = ClusterSpeed::of(&Setup { servers: 3, ..Setup::default() });
         assert_eq!(answer(&Task::Load { cluster }).charts.len(), 2);
     }
 
@@ -268,7 +277,7 @@ mod tests {
         let parts = state.run.digest.chronicle.parts(state.playback.now);
         assert_eq!(Vec::from_iter(parts.iter().map(|part| part.is_stuck())), [false, false, true]);
 
-        let events = answer(&Task::new(Kind::Hindsight, &state)).events;
+        let events = answer(&Task::new(CalculationKind::Hindsight, &state)).events;
         assert_eq!(events[0].1, "S1 leads, but can’t commit for 2 s: S3 has lost its log.");
         assert!(events[1].1.starts_with("S3 has lost its log. Replace"), "{events:?}");
     }

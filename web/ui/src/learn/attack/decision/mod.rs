@@ -9,12 +9,12 @@ use yew::prelude::*;
 use self::shapes::{actor, flight};
 use crate::common::words::with_names;
 use crate::state::learn::attack::explanation::card::{Card, Value};
-use crate::state::learn::attack::explanation::{Kind, Step};
+use crate::state::learn::attack::explanation::{Step, StepKind};
 use crate::widgets::term;
 
 /// Returns the picture of a step. It takes the place of the ring.
 pub(super) fn picture(step: &Step) -> Html {
-    let has_rule = step.kind == Kind::With;
+    let has_rule = step.kind == StepKind::With;
     html! {
         <section class="panel cluster decision" id="cluster" tabindex="-1" aria-label="The decision">
             <div class={classes!("decision-card", has_rule.then_some("with-rule"))}>

@@ -3,7 +3,7 @@ use raftarium_sim::whiteboard::{EXAMPLES, Status, Topic, Whiteboard};
 
 use super::*;
 use crate::fixture::{after, at, start};
-use crate::state::address::{Asked, parse};
+use crate::state::address::{AddressContent, parse};
 use crate::state::{Action, Offer, State};
 
 const THREE: &str = "A: 1 1\nB: 1   voted for C\nC: 1 2";
@@ -33,7 +33,7 @@ fn each_example_has_its_name_in_the_address() {
     for example in &EXAMPLES[1..] {
         let link = opened(example.text).link(None).expect("a short link");
         assert_eq!(link, format!("#whiteboard={}", example.name));
-        assert_eq!(parse(&link), Ok(Asked::Whiteboard(Draft::of(example.text))));
+        assert_eq!(parse(&link), Ok(AddressContent::Whiteboard(Draft::of(example.text))));
     }
     assert_eq!(opened(EXAMPLES[0].text).link(None).as_deref(), Ok("#whiteboard"));
 }
@@ -46,7 +46,7 @@ fn a_link_keeps_the_text_the_step_and_the_selection() {
 
     let link = draft.to_link().expect("a short link");
     assert!(link.ends_with("&step=1&entry=2-1&server=3&voter=1&answer=election"), "{link}");
-    assert_eq!(parse(&format!("{link}&utm_source=x")), Ok(Asked::Whiteboard(draft)));
+    assert_eq!(parse(&format!("{link}&utm_source=x")), Ok(AddressContent::Whiteboard(draft)));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn each_example_runs_on_from_its_last_step_with_a_legend() {
 fn only_an_own_text_is_offered_at_the_next_visit() {
     assert_eq!(opened(EXAMPLES[1].text).link_to_keep(), None);
     let offer = opened(THREE).link_to_keep().as_deref().and_then(Offer::read).expect("an own text");
-    assert_eq!(offer.asked, Asked::Whiteboard(Draft::of(THREE)));
+    assert_eq!(offer.asked, AddressContent::Whiteboard(Draft::of(THREE)));
 }
 
 /// Presses "What goes wrong?", and does the work of the page's worker.

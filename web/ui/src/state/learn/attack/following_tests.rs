@@ -1,18 +1,18 @@
 //! Tests that all phases of an attack follow one write, and that the steps of a decision are true of their logs.
 
-use super::explanation::Kind;
+use super::explanation::StepKind;
 use super::explanation::card::{Card, Value};
 use super::screen::Screen;
 use super::sentence_tests::check_phases;
 use super::tests::{attack, levels, numbered, ploy, stops};
 use super::*;
 use crate::fixture::{after, read_static, start};
-use crate::state::address::{Asked, parse};
+use crate::state::address::{AddressContent, parse};
 use crate::state::{OpenAction, State};
 
 /// Opens a link as the page does, and plays it up to the damage.
 fn follow_link(link: &str) -> Rc<State> {
-    let Ok(Asked::Lesson(wanted)) = parse(link) else { panic!("{link}") };
+    let Ok(AddressContent::Lesson(wanted)) = parse(link) else { panic!("{link}") };
     let text = read_static(&format!("attacks/{}.json", wanted.name));
     let opened = OpenedLevel::read(&text, wanted.name.clone(), &wanted);
     after(start(), [OpenAction::OpenLevel(Box::new(opened.expect("a level"))).into(), ploy(AttackAction::Skip)])
@@ -76,7 +76,7 @@ fn screen_of_solution(number: usize, fits: impl Fn(&Attack) -> bool) -> Screen {
     Screen::of(stops(numbered(number, "")).iter().find(|state| fits(attack(state))).expect("such a screen"))
 }
 
-fn step_of_solution(number: usize, kind: Kind) -> Screen {
+fn step_of_solution(number: usize, kind: StepKind) -> Screen {
     screen_of_solution(number, |attack| attack.shown_step().is_some_and(|step| step.kind == kind))
 }
 
@@ -112,14 +112,14 @@ fn the_consistency_check_leads_to_a_repaired_log() {
 
 #[test]
 fn a_check_marks_the_entries_that_it_compares() {
-    let check = step_of_solution(3, Kind::Check);
+    let check = step_of_solution(3, StepKind::Check);
     let marked = check.cells.iter().filter(|cell| cell.has_ring).map(|cell| cell.write.as_str());
     assert_eq!(Vec::from_iter(marked), ["y=7", "x=2"]);
 }
 
 #[test]
 fn the_danger_of_an_earlier_term_shows_the_rival_that_would_win() {
-    let danger = step_of_solution(6, Kind::Danger);
+    let danger = step_of_solution(6, StepKind::Danger);
     assert!(danger.cell("S5", 1).is_some_and(|cell| cell.words.starts_with("x=3, term 2")));
     assert!(danger.cell("S1", 1).is_some_and(|cell| cell.words.starts_with("x=2, term 1")));
 }

@@ -12,7 +12,7 @@ use raftarium_sim::{EntryView, ServerView, View, World};
 use crate::facts::promise::has;
 use crate::picture::words::{Word, Words};
 use crate::state::learn::attack::damage::{Damage, Harm, server};
-use crate::state::learn::attack::explanation::Kind;
+use crate::state::learn::attack::explanation::StepKind;
 use crate::state::learn::attack::{Attack, Topic};
 use raftarium_sim::notation::cluster;
 
@@ -197,18 +197,22 @@ fn is_compared(attack: &Attack, owner: &ServerView, entry: EntryId) -> bool {
 
     let is_deciding = owner.id == decision.server;
     match (step.kind, &decision.compared) {
-        (Kind::With, _) => damage.follows(entry),
-        (Kind::Danger, _) => damage.rival() == Some(owner.id) && owner.log.last().is_some_and(|last| last.id == entry),
+        (StepKind::With, _) => damage.follows(entry),
+        (StepKind::Danger, _) => {
+            damage.rival() == Some(owner.id) && owner.log.last().is_some_and(|last| last.id == entry)
+        }
         (
-            Kind::Check,
+            StepKind::Check,
             &Compared::Previous { leader: sender, theirs, ours, .. }
             | &Compared::Logs { candidate: sender, theirs, ours, .. },
         ) => owner.id == sender && entry == theirs || is_deciding && entry == ours,
-        (Kind::Check, &Compared::Request { entry: retry, first, .. }) => is_deciding && [first, retry].contains(&entry),
-        (Kind::Check, Compared::Copies { entry: counted, copies }) => {
+        (StepKind::Check, &Compared::Request { entry: retry, first, .. }) => {
+            is_deciding && [first, retry].contains(&entry)
+        }
+        (StepKind::Check, Compared::Copies { entry: counted, copies }) => {
             entry == *counted && copies.counted.contains(&owner.id)
         }
-        (Kind::Check, other) => is_deciding && other.entry() == Some(entry),
+        (StepKind::Check, other) => is_deciding && other.entry() == Some(entry),
     }
 }
 

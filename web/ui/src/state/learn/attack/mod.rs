@@ -28,7 +28,7 @@ use raftarium_sim::core::{Instant, Mistake};
 use raftarium_sim::levels::{Compared, Decision, Level, LevelError, Move, Moves, TimedMove, Tools};
 
 use self::damage::Damage;
-use self::explanation::{Kind, Step};
+use self::explanation::{Step, StepKind};
 pub(crate) use self::strike::Prey;
 use crate::facts::promise::Promise;
 use crate::state::{Shelf, Wanted};
@@ -303,7 +303,7 @@ impl Attack {
         let decision = self.decision.as_ref()?;
         let is_about_logs =
             matches!(decision.compared, Compared::Previous { .. } | Compared::Logs { .. } | Compared::EntryTerm { .. });
-        if is_about_logs && self.shown_step()?.kind == Kind::Check { decision.whiteboard() } else { None }
+        if is_about_logs && self.shown_step()?.kind == StepKind::Check { decision.whiteboard() } else { None }
     }
 
     pub(crate) fn has_next_step(&self) -> bool {

@@ -7,7 +7,7 @@ use super::screen::Screen;
 use super::*;
 use crate::fixture::{after, attack_as_html, files, start};
 use crate::progress::LESSONS;
-use crate::state::address::{Asked, parse};
+use crate::state::address::{AddressContent, parse};
 use crate::state::{Action, OpenAction, Page, PanelAction, PlaceAction, PlaybackAction, Selection, Shelf, State};
 
 /// Returns the levels of the page with their names, in order.
@@ -67,7 +67,7 @@ fn an_attack_waits_at_the_damage_until_people_trigger_the_loss() {
     assert!(Screen::of(&later).broken().is_empty() && later.visitor.progress.has_attack(4));
 
     let link = won.link(None).expect("a short link");
-    let Ok(Asked::Lesson(wanted)) = parse(&link) else { panic!("{link}") };
+    let Ok(AddressContent::Lesson(wanted)) = parse(&link) else { panic!("{link}") };
     assert_eq!((&wanted.moves, wanted.moves_edition), (&attack(&won).moves, LevelEdition::Second));
     assert_eq!(Screen::of(&after(won, times(2, AttackAction::Next))).broken(), ["x=2"]);
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::Published;
 use crate::browser::{IN_BROWSER, location, storage};
-use crate::results::{Answer, Sent};
+use crate::results::{Sent, SentAnswer};
 
 /// This tab's copy of the result that it has last saved, with the ID of its lecture.
 #[derive(Clone, Default)]
@@ -36,7 +36,7 @@ impl Answers {
     }
 
     /// Keeps an answer, unless its question has one. The answers on a projector belong to no student.
-    pub(in crate::state) fn add(&mut self, published: &Published, answer: Answer) {
+    pub(in crate::state) fn add(&mut self, published: &Published, answer: SentAnswer) {
         if IN_BROWSER && location::page().contains("view=present") {
             return;
         }

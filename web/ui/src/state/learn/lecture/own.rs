@@ -40,13 +40,13 @@ pub(crate) enum Text {
 
 /// The world of a scenario, and its steps without texts and conditions.
 #[derive(Clone)]
-struct Stage {
+struct BareScenario {
     world: Value,
     broken: Value,
     steps: Vec<Value>,
 }
 
-impl Stage {
+impl BareScenario {
     /// Returns the stage of a question without logs, which [`is_text_only`] recognizes.
     fn empty() -> Self {
         Self { world: json!({ "servers": 1, "initial": [] }), broken: Value::Null, steps: Vec::new() }
@@ -68,7 +68,7 @@ impl Stage {
     fn of_logs(logs: &str) -> Result<Self, String> {
         thread_local! {
             /// The editor checks all parts after each key, and the whiteboard's search is slow.
-            static KNOWN: RefCell<VecDeque<(String, Result<Stage, String>)>> = RefCell::default();
+            static KNOWN: RefCell<VecDeque<(String, Result<BareScenario, String>)>> = RefCell::default();
         }
 
         KNOWN.with_borrow_mut(|known| {
@@ -160,7 +160,7 @@ impl Own {
     /// Returns an empty question at the moment `now` of a run. The explanation plays the run until `end`.
     pub(crate) fn about_run(run: &Run, now: Instant, end: Instant) -> Result<Self, String> {
         let end = end.max(now + AFTER);
-        let (before, mut whole) = (Stage::of_run(run, now)?, Stage::of_run(run, end)?);
+        let (before, mut whole) = (BareScenario::of_run(run, now)?, BareScenario::of_run(run, end)?);
         let later = whole.steps.split_off(before.steps.len().min(whole.steps.len()));
 
         let [mut question, explanation] = empty_question();
@@ -253,7 +253,7 @@ impl Own {
 
         if let Some(logs) = self.0.get("logs") {
             let logs = logs.as_str().ok_or("“logs” must be a text.")?;
-            let mut stage = if logs.trim().is_empty() { Stage::empty() } else { Stage::of_logs(logs)? };
+            let mut stage = if logs.trim().is_empty() { BareScenario::empty() } else { BareScenario::of_logs(logs)? };
             stage.steps.extend(lesson["steps"].as_array().cloned().ok_or("“steps” must be a list.")?);
             stage.write_into(&mut lesson);
         }

@@ -7,7 +7,7 @@ use super::*;
 use crate::facts::variables::Variable;
 use crate::fixture::files;
 use crate::progress::path::LESSON_MINUTES;
-use crate::state::address::{Address, Asked, parse};
+use crate::state::address::{Address, AddressContent, parse};
 use crate::state::{OpenAction, Opened, PanelAction, PlaceAction, PlaybackAction, RunAction, State, Wanted};
 
 const CRASH: &str = include_str!("../../../../../../static/lessons/04-the-leader-crashes.json");
@@ -284,7 +284,7 @@ fn beat_for(wanted: &Wanted, file: &str) -> usize {
 }
 
 fn linked(link: &str) -> Wanted {
-    let Ok(Asked::Lesson(wanted)) = parse(link) else { panic!("{link}") };
+    let Ok(AddressContent::Lesson(wanted)) = parse(link) else { panic!("{link}") };
     wanted
 }
 

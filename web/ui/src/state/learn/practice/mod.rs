@@ -26,7 +26,7 @@ pub(crate) struct Practice {
     pub(crate) scope: Scope,
     pub(crate) record: Record,
     pub(crate) picks: Picks,
-    pub(crate) stage: Stage,
+    pub(crate) stage: QuestionPhase,
     /// The position of the choice that the scenes and the reason are about.
     pub(crate) explained: usize,
     /// The scenes of that choice. Empty until they are played.
@@ -45,17 +45,17 @@ pub(crate) enum Scope {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub(crate) enum QuestionPhase {
     /// People can mark the choices.
     Open,
     /// The picture shows the scene at a position.
-    Scene(Verdict, usize),
+    Scene(Grade, usize),
     /// The picture shows the right answer.
-    Solved(Verdict),
+    Solved(Grade),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Verdict {
+pub(crate) enum Grade {
     Right,
     Wrong,
     /// Somebody has asked for the answer without giving one.
@@ -89,7 +89,7 @@ impl Practice {
             scope: Scope::Alone,
             record: Record::load(),
             picks: Picks::default(),
-            stage: Stage::Open,
+            stage: QuestionPhase::Open,
             explained: 0,
             scenes: Rc::default(),
             given: None,
@@ -112,12 +112,12 @@ impl Practice {
 
     /// Whether Next would leave the question.
     pub(crate) const fn is_finished(&self) -> bool {
-        matches!(self.stage, Stage::Solved(_))
+        matches!(self.stage, QuestionPhase::Solved(_))
     }
 
     /// Whether Back would leave the question.
     pub(crate) const fn is_at_start(&self) -> bool {
-        matches!(self.stage, Stage::Open)
+        matches!(self.stage, QuestionPhase::Open)
     }
 
     /// Returns the practice with the stored results. `None` if it already has them.
@@ -143,35 +143,37 @@ impl Practice {
         use PracticeAction::{Back, Check, Next, Pick, Play};
         match (action, self.stage) {
             (&Pick(choice), _) if choice >= self.question.choices.len() => {}
-            (&Pick(choice), Stage::Open) => self.picks = self.picks.toggled(choice),
-            (&Pick(choice), Stage::Solved(_)) => self.explain(choice),
-            (Next, Stage::Open) if self.picks.count() == 0 => self.answer(Verdict::Revealed),
-            (Check | Next, Stage::Open) if self.picks == self.question.right() => self.answer(Verdict::Right),
-            (Check | Next, Stage::Open) => self.answer(Verdict::Wrong),
-            (Play, Stage::Solved(verdict)) => self.play(verdict),
+            (&Pick(choice), QuestionPhase::Open) => self.picks = self.picks.toggled(choice),
+            (&Pick(choice), QuestionPhase::Solved(_)) => self.explain(choice),
+            (Next, QuestionPhase::Open) if self.picks.count() == 0 => self.answer(Grade::Revealed),
+            (Check | Next, QuestionPhase::Open) if self.picks == self.question.right() => self.answer(Grade::Right),
+            (Check | Next, QuestionPhase::Open) => self.answer(Grade::Wrong),
+            (Play, QuestionPhase::Solved(verdict)) => self.play(verdict),
             (Next, Stage::Scene(verdict, step)) => self.show(verdict, step + 1),
-            (Next, Stage::Solved(_)) => self.go_on(),
+            (Next, QuestionPhase::Solved(_)) => self.go_on(),
             (Back, Stage::Scene(verdict, step)) if step > 0 => self.show(verdict, step - 1),
-            (Back, Stage::Solved(verdict)) if !self.scenes.is_empty() => self.show(verdict, self.scenes.len() - 1),
-            (Back, _) => self.stage = Stage::Open,
+            (Back, QuestionPhase::Solved(verdict)) if !self.scenes.is_empty() => {
+                self.show(verdict, self.scenes.len() - 1)
+            }
+            (Back, _) => self.stage = QuestionPhase::Open,
             _ => {}
         }
     }
 
-    fn answer(&mut self, verdict: Verdict) {
+    fn answer(&mut self, verdict: Grade) {
         let question = Rc::clone(&self.question);
-        let picks = if verdict == Verdict::Revealed { question.right() } else { self.picks };
+        let picks = if verdict == Grade::Revealed { question.right() } else { self.picks };
         if self.given.is_none() {
-            let answer = if verdict == Verdict::Revealed { "no answer".to_owned() } else { question.words(picks) };
-            self.given = Some(Given { question: question.text.clone(), answer, is_right: verdict == Verdict::Right });
+            let answer = if verdict == Grade::Revealed { "no answer".to_owned() } else { question.words(picks) };
+            self.given = Some(Given { question: question.text.clone(), answer, is_right: verdict == Grade::Right });
             if answered::note(self.name) {
                 self.record.note(question.kind, verdict);
             }
         }
 
         self.explain(question.crux(picks));
-        self.stage = Stage::Solved(verdict);
-        if verdict == Verdict::Wrong {
+        self.stage = QuestionPhase::Solved(verdict);
+        if verdict == Grade::Wrong {
             self.play(verdict);
         }
     }
@@ -180,14 +182,15 @@ impl Practice {
         (self.explained, self.scenes) = (choice, Rc::default());
     }
 
-    fn play(&mut self, verdict: Verdict) {
+    fn play(&mut self, verdict: Grade) {
         self.scenes = self.question.choices[self.explained].scenes().into();
         self.show(verdict, 0);
     }
 
     /// Shows a scene, or the answer after the last one.
-    fn show(&mut self, verdict: Verdict, step: usize) {
-        self.stage = if step < self.scenes.len() { Stage::Scene(verdict, step) } else { Stage::Solved(verdict) };
+    fn show(&mut self, verdict: Grade, step: usize) {
+        self.stage =
+            if step < self.scenes.len() { Stage::Scene(verdict, step) } else { QuestionPhase::Solved(verdict) };
     }
 
     fn go_on(&mut self) {

@@ -2,7 +2,7 @@
 
 use raftarium_sim::practice::Kind;
 
-use super::Verdict;
+use super::Grade;
 use crate::browser::storage;
 
 const KEY: &str = "raftarium-practice";
@@ -64,18 +64,18 @@ impl Record {
     }
 
     /// Counts a first answer, and stores the record. The answers of other tabs stay.
-    pub(super) fn note(&mut self, kind: Kind, verdict: Verdict) {
+    pub(super) fn note(&mut self, kind: Kind, verdict: Grade) {
         let stored = storage::get(KEY).as_deref().and_then(Self::read);
         *self = stored.unwrap_or(*self);
 
         let Some((_, tally)) = Kind::ALL.iter().zip(&mut self.0).find(|(other, _)| **other == kind) else { return };
         let Tally { right, asked, owed } = *tally;
         *tally = match verdict {
-            Verdict::Right => {
+            Grade::Right => {
                 Tally { right: right.saturating_add(1), asked: asked.saturating_add(1), owed: owed.saturating_sub(1) }
             }
-            Verdict::Wrong => Tally { right, asked: asked.saturating_add(1), owed: OWED_MAX },
-            Verdict::Revealed => return,
+            Grade::Wrong => Tally { right, asked: asked.saturating_add(1), owed: OWED_MAX },
+            Grade::Revealed => return,
         };
 
         storage::save(KEY, stored.map(Self::to_text).as_deref(), &self.to_text());

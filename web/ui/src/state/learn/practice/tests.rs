@@ -20,7 +20,7 @@ fn a_wrong_answer_plays_out_and_only_the_first_answer_counts() {
     for kind in Kind::ALL {
         let mut practice = marked(kind, |question| question.traps[0].picks);
         practice.apply(&Check);
-        assert_eq!(practice.stage, Stage::Scene(Verdict::Wrong, 0), "{kind:?}");
+        assert_eq!(practice.stage, Stage::Scene(Grade::Wrong, 0), "{kind:?}");
         let (given, record) = (practice.given(), practice.record);
         assert!(given.as_ref().is_some_and(|given| !given.is_right));
 
@@ -32,7 +32,10 @@ fn a_wrong_answer_plays_out_and_only_the_first_answer_counts() {
 
         practice.picks = practice.question.right();
         practice.apply(&Check);
-        assert_eq!((practice.stage, practice.given(), practice.record), (Stage::Solved(Verdict::Right), given, record));
+        assert_eq!(
+            (practice.stage, practice.given(), practice.record),
+            (QuestionPhase::Solved(Grade::Right), given, record)
+        );
     }
 }
 
@@ -41,7 +44,7 @@ fn next_reveals_the_answer_before_it_goes_on() {
     let mut practice = Practice { scope: Scope::Mix, ..first_of(Kind::Safe) };
 
     practice.apply(&Next);
-    assert_eq!((practice.stage, practice.record), (Stage::Solved(Verdict::Revealed), Record::default()));
+    assert_eq!((practice.stage, practice.record), (QuestionPhase::Solved(Grade::Revealed), Record::default()));
     assert!(practice.given().is_some_and(|given| !given.is_right));
 
     practice.apply(&Next);
@@ -52,9 +55,9 @@ fn next_reveals_the_answer_before_it_goes_on() {
 fn a_missed_kind_returns_until_three_answers_are_right() {
     let share = |record: Record| (0..1_155).filter(|random| record.draw(*random, None) == Kind::Arise).count();
     let mut record = Record::default();
-    Kind::ALL.into_iter().for_each(|kind| record.note(kind, Verdict::Right));
+    Kind::ALL.into_iter().for_each(|kind| record.note(kind, Grade::Right));
 
-    let shares = [Verdict::Wrong, Verdict::Right, Verdict::Right, Verdict::Right].map(|verdict| {
+    let shares = [Grade::Wrong, Grade::Right, Grade::Right, Grade::Right].map(|verdict| {
         record.note(Kind::Arise, verdict);
         share(record)
     });

@@ -16,28 +16,28 @@ use crate::state::learn::attack::damage::{Damage, server};
 /// One screen of a decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Step {
-    pub(crate) kind: Kind,
+    pub(crate) kind: StepKind,
     pub(crate) title: String,
     pub(crate) body: String,
     pub(crate) card: Card,
 }
 
 impl Step {
-    fn new(kind: Kind, title: String, body: &str, card: Card) -> Self {
+    fn new(kind: StepKind, title: String, body: &str, card: Card) -> Self {
         Self { kind, title, body: body.to_owned(), card }
     }
 }
 
 /// The kinds of steps, in their order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum StepKind {
     Check,
     /// Only for a check whose failure looks harmless.
     Danger,
     With,
 }
 
-impl Kind {
+impl StepKind {
     pub(crate) const fn heading(self) -> &'static str {
         match self {
             Self::Check => "What the rule checks",

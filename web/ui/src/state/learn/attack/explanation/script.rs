@@ -6,7 +6,7 @@ use raftarium_sim::core::sessions::Sequence;
 use raftarium_sim::core::{EntryId, LogIndex, NodeId, Term};
 use raftarium_sim::levels::{Compared, Count};
 
-use super::Kind::{Check, Danger, With};
+use super::StepKind::{Check, Danger, With};
 use super::card::{Actor, Arrow, Card, Value, compare, exchange};
 use super::{Explainer, Step, last_entry, stores};
 use crate::widgets::list;

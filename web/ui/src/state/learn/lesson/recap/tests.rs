@@ -4,7 +4,7 @@ use super::*;
 use crate::fixture::{after, files, start};
 use crate::progress::LESSONS;
 use crate::progress::path::LESSON_MINUTES_AFTER_TOUR;
-use crate::state::address::{Asked, parse};
+use crate::state::address::{AddressContent, parse};
 use crate::state::learn::lesson::Turn;
 use crate::state::learn::lesson::scenes::minutes_for;
 use crate::state::{OpenAction, Opened, PlaceAction, State};
@@ -129,7 +129,7 @@ fn back_reaches_every_beat_and_next_continues_a_recap_step_by_step() {
 #[test]
 fn links_saved_places_and_a_learner_without_the_tour_get_the_whole_lesson() {
     let linked = |link: String| match parse(&link) {
-        Ok(Asked::Lesson(wanted)) => wanted,
+        Ok(AddressContent::Lesson(wanted)) => wanted,
         _ => panic!("{link}"),
     };
 
