@@ -48,8 +48,8 @@ impl Simulation {
         });
 
         Ok(to_js(&Story {
-            sentence: headline.line.lead().into(),
-            detail: headline.line.detail().into(),
+            sentence: headline.line.lead(),
+            detail: headline.line.detail(),
             meter: headline.meter.as_deref().map(meter),
             client: view.requests.last().map(client),
             messages: messages.collect(),

@@ -14,7 +14,7 @@ use crate::model::packet::{PacketClass, PacketId, PacketKind};
 use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
 use crate::story::{list, seconds};
-use crate::world::packet::PacketBody;
+use crate::world::packet::PacketContent;
 use crate::world::view::{PacketView, ServerView};
 
 /// The reason why a server has not acknowledged an entry.
@@ -196,8 +196,8 @@ const NEAR: usize = 4_000;
 
 /// Finds a packet that contains `entry`. Returns its ID, its time of arrival, and whether it is held.
 fn carrier(look: &Look<'_>, (from, to): (NodeId, NodeId), entry: EntryId) -> Option<(PacketId, Instant, bool)> {
-    let brings = |content: &PacketBody| match content {
-        PacketBody::Raft(message) => {
+    let brings = |content: &PacketContent| match content {
+        PacketContent::Raft(message) => {
             matches!(&message.body, Body::AppendRequest(request) if request.entries.iter().any(|carried| carried.id == entry))
         }
         _ => false,

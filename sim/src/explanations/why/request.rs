@@ -17,7 +17,7 @@ use crate::model::text::subject;
 use crate::model::trace::{Record, TraceEvent};
 use crate::story::seconds;
 use crate::world::World;
-use crate::world::packet::PacketBody;
+use crate::world::packet::PacketContent;
 use crate::world::server::RequestPhase;
 use crate::world::view::EntryView;
 
@@ -62,8 +62,8 @@ pub(crate) fn has_other_copies(world: &World, id: RequestId) -> bool {
     request.is_some_and(|request| request.in_doubt) || world.environment.network.was_doubled(id)
 }
 
-fn carries(content: &PacketBody, id: RequestId) -> bool {
-    matches!(content, PacketBody::Request { request, .. } | Content::Answer { request, .. } if *request == id)
+fn carries(content: &PacketContent, id: RequestId) -> bool {
+    matches!(content, PacketContent::Request { request, .. } | Content::Answer { request, .. } if *request == id)
 }
 
 /// Explains where a request or its answer is.

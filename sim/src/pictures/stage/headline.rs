@@ -1,6 +1,7 @@
 //! The large sentence of the stage, which follows every change of the view.
 
 use alloc::rc::Rc;
+use alloc::string::String;
 
 use crate::story::{Line, Meter, Story};
 use crate::world::view::View;
@@ -32,7 +33,7 @@ impl Headline {
             self.meter = meter.map(Rc::new);
         }
         if line != *self.line {
-            self.words_shown += words(new_part(&line, &self.line));
+            self.words_shown += words(&new_part(&line, &self.line));
             self.line = Rc::new(line);
         }
     }
@@ -40,13 +41,13 @@ impl Headline {
 
 /// Returns the sentences of `line` that a reader of `before` has not read yet.
 #[must_use]
-pub fn new_part<'a>(line: &'a Line, before: &Line) -> &'a str {
+pub fn new_part(line: &Line, before: &Line) -> String {
     if line.lead() != before.lead() {
-        &line.text
+        line.text.clone()
     } else if line.detail() != before.detail() {
         line.detail()
     } else {
-        ""
+        String::new()
     }
 }
 

@@ -48,9 +48,9 @@ struct HeadlineWriter<'a> {
 }
 
 pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
-    let stage = HeadlineWriter { reader, reach };
-    let line = if reader.requests.is_stream(reach) { stage.during_stream() } else { stage.after_action() };
-    line.unwrap_or_else(|| stage.at_rest())
+    let writer = HeadlineWriter { reader, reach };
+    let line = if reader.requests.is_stream(reach) { writer.during_stream() } else { writer.after_action() };
+    line.unwrap_or_else(|| writer.at_rest())
 }
 
 /// Returns the count that stands beside `headline` where no question depends on it.
@@ -63,7 +63,7 @@ pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Optio
     }
 
     // A fault or a step-down can take the sentence while a vote goes on.
-    let stage = HeadlineWriter { reader, reach };
+    let writer = HeadlineWriter { reader, reach };
     let is_open = |choice: Choice<'_>| stage.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
     if let Some(Choice::Running(election)) = stage.best(RecordId(0), &is_open)
         && let Some(meter) = election.line(&reader.terms, reach).and_then(|line| line.meter)
@@ -185,7 +185,7 @@ impl<'a> HeadlineWriter<'a> {
         let mut pending = self.reader.requests.pending.iter();
         let next = pending.find(|it| !it.is_forgotten && it.request.server == leader.id);
         let line = match next.and_then(|next| Running::Request(next).line(&self.reader.terms, self.reach)) {
-            Some(line) => Line { lead: text.len(), text, ..line },
+            Some(line) => line.with_statement(text),
             None => steady(text, Asks::Leads, Thing::Server(leader.id)),
         };
         Some(if self.reach.answers(leader) { self.with_warning(line) } else { line })
@@ -300,21 +300,21 @@ impl<'a> HeadlineWriter<'a> {
         let line = match (effect, verdict) {
             (Effect::Uncounted, WriteProspect::Open) if standing.is_enough() => return line,
             (Effect::Distrust, _) if standing.is_enough() => return line,
-            (Effect::Loss, WriteProspect::Nowhere) => line.with_clause(&format!("and no {goal} is left")),
-            (Effect::Return, WriteProspect::Nowhere) => line.with_clause(&format!("but there is still no {goal}")),
+            (Effect::Loss, WriteProspect::Nowhere) => line.with_clause(format!("and no {goal} is left")),
+            (Effect::Return, WriteProspect::Nowhere) => line.with_clause(format!("but there is still no {goal}")),
             (Effect::Return, WriteProspect::Commits) if standing.depends_on(&happening.servers) => {
-                line.with_clause(&format!("so the {goal} is back"))
+                line.with_clause(format!("so the {goal} is back"))
             }
             _ => line,
         };
-        line.with_further(&standing.sentence(verdict))
+        line.with_further(standing.sentence(verdict))
     }
 
     /// Adds whether writes can commit, if an episode that seems to lead nowhere leaves that open.
     fn with_standing(&self, line: Line, running: Running<'_>) -> Line {
         match running {
             Running::Election(_) if self.is_hopeless(Choice::Running(running)) => match Standing::of(self.reach) {
-                Some(standing) => line.with_further(&standing.sentence(standing.verdict())),
+                Some(standing) => line.with_further(standing.sentence(standing.verdict())),
                 None => line,
             },
             Running::Election(_) => self.with_warning(line),

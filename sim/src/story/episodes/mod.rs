@@ -24,12 +24,12 @@ mod reader;
 mod request;
 mod requests;
 mod running;
+mod sentences;
 mod servers;
 mod standing;
 mod terms;
 mod words;
 
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -39,6 +39,7 @@ pub use self::meter::{Counts, Group, Meter};
 use self::reach::Reach;
 use self::reader::Reader;
 use self::running::Running;
+use self::sentences::Sentences;
 use crate::explanations::why::{self, Question};
 use crate::model::reason::Decision;
 use crate::model::trace::{Record, RecordId, TraceEvent};
@@ -90,8 +91,8 @@ pub struct Line {
     /// The entry that the sentence is about.
     #[doc(hidden)]
     pub entry: Option<EntryId>,
-    /// The length of the first sentence of `text`, in bytes.
-    lead: usize,
+    /// The parts from which `text` is written.
+    sentences: Sentences,
     /// The general rules at the end of `reason`.
     rules: Vec<&'static str>,
     /// Whether the state of the cluster after the event explains the sentence.
@@ -141,41 +142,45 @@ impl Line {
         Vec::from_iter(causes.chain(self.rules.iter().copied())).join(" ")
     }
 
-    /// Replaces the second sentence.
-    fn with_detail(mut self, detail: Option<String>) -> Self {
-        self.text.truncate(self.lead);
-        if let Some(detail) = detail {
-            self.text += &format!(" {detail}");
-        }
+    /// Changes the parts, and writes the text from them again.
+    fn reworded(mut self, change: impl FnOnce(&mut Sentences)) -> Self {
+        change(&mut self.sentences);
+        self.text = self.sentences.text();
         self
+    }
+
+    /// Replaces all sentences.
+    fn with_statement(self, statement: String) -> Self {
+        self.reworded(|sentences| *sentences = Sentences::new(statement, None))
+    }
+
+    /// Replaces the second sentence.
+    fn with_detail(self, detail: Option<String>) -> Self {
+        self.reworded(|sentences| sentences.details = Vec::from_iter(detail))
     }
 
     /// Adds a sentence after the others.
-    fn with_further(mut self, sentence: &str) -> Self {
-        self.text += &format!(" {sentence}");
-        self
+    fn with_further(self, sentence: String) -> Self {
+        self.reworded(|sentences| sentences.details.push(sentence))
     }
 
-    /// Continues the first sentence, before its full stop.
-    fn with_clause(mut self, clause: &str) -> Self {
-        let clause = format!(", {clause}");
-        self.text.insert_str(self.lead - ".".len(), &clause);
-        self.lead += clause.len();
-        self
+    /// Continues the first sentence.
+    fn with_clause(self, clause: String) -> Self {
+        self.reworded(|sentences| sentences.clauses.push(clause))
     }
 
     /// Returns the first sentence of [`Self::text`].
     #[doc(hidden)]
     #[must_use]
-    pub fn lead(&self) -> &str {
-        self.text.get(..self.lead).unwrap_or(&self.text)
+    pub fn lead(&self) -> String {
+        self.sentences.lead()
     }
 
     /// Returns the second sentence of [`Self::text`], which may be empty.
     #[doc(hidden)]
     #[must_use]
-    pub fn detail(&self) -> &str {
-        self.text.get(self.lead..).unwrap_or_default().trim_start()
+    pub fn detail(&self) -> String {
+        self.sentences.detail()
     }
 }
 

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, Event, Instant, NodeId};
 
+use super::sentences::Sentences;
 use super::{Line, Meter, Topic};
 use crate::explanations::why::{Asks, Question, Thing};
 use crate::model::op::Op;
@@ -97,9 +98,23 @@ impl Words {
         reasons.extend(rules.iter().copied().map(String::from));
         let reason = if reasons.is_empty() { text.clone() } else { reasons.join(" ") };
 
-        let lead = text.len();
-        Line { began, record, at, topic, text, reason, question, decisions, meter, entry, lead, rules, has_effects }
-            .with_detail(detail)
+        let sentences = Sentences::new(text, detail);
+        let text = sentences.text();
+        Line {
+            began,
+            record,
+            at,
+            topic,
+            text,
+            reason,
+            question,
+            decisions,
+            meter,
+            entry,
+            sentences,
+            rules,
+            has_effects,
+        }
     }
 }
 

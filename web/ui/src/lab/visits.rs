@@ -166,7 +166,7 @@ impl Visit {
         let line = &self.state.run.headline.line;
         if line.text != before.text {
             println!("{:>9} {}", self.state.playback.now.as_micros(), line.text);
-            self.unread_ms = (self.unread_ms + reading_ms(new_part(line, before))).min(reading_ms(&line.text));
+            self.unread_ms = (self.unread_ms + reading_ms(&new_part(line, before))).min(reading_ms(&line.text));
             self.seen.extend(KINDS.iter().filter(|kind| line.text.contains(**kind)));
         }
 

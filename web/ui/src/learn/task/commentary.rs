@@ -42,7 +42,8 @@ pub(super) fn sentence(state: &State, wording: Wording<'_>) -> Option<Html> {
 
     // The lab's second sentence is usually about commits.
     let knows_commits = tour.primer().shows(Concept::Committed);
-    Some(coloured(if knows_commits { &headline.line.text } else { headline.line.lead() }, view))
+    let text = if knows_commits { headline.line.text.clone() } else { headline.line.lead() };
+    Some(coloured(&text, view))
 }
 
 /// Returns the key of the sentence that says what the meter counts, and what follows from the count.

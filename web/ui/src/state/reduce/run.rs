@@ -221,7 +221,7 @@ impl State {
 
         let text = new_part(headline, before);
         if self.run.foreign.is_none() && !caption_tells && !text.is_empty() {
-            news.push(Sentence::new(Weight::of(headline.topic), text.to_owned()));
+            news.push(Sentence::new(Weight::of(headline.topic), text));
         }
 
         news.retain(|sentence| self.visitor.voice.says(sentence.weight));
