@@ -90,7 +90,7 @@ impl Environment {
         if let (Address::Client(_), Address::Server(server), PacketContent::Request { request, attempt, .. }) =
             (from, to, content)
         {
-            let answer = Content::Answer { request, attempt, answer: Answer::Down { server } };
+            let answer = PacketContent::Answer { request, attempt, answer: Answer::Down { server } };
             self.send(to, from, answer, record);
         }
     }

@@ -497,7 +497,7 @@ impl World {
                 deliver(server, environment, checks, from, content, record);
                 server.work(environment);
             }),
-            (Address::Client(_), Content::Answer { request, attempt, answer }) => {
+            (Address::Client(_), PacketContent::Answer { request, attempt, answer }) => {
                 self.clients.answered(&mut self.environment, &mut self.checks, (request, attempt), answer, record);
             }
             (Address::Client(_), _) => {}
@@ -558,7 +558,7 @@ fn deliver(
                 server.request(environment, (client, request, attempt), ask, record);
             }
         }
-        Content::Answer { .. } | PacketContent::Changes(_) | PacketContent::Merged(_) => {}
+        PacketContent::Answer { .. } | PacketContent::Changes(_) | PacketContent::Merged(_) => {}
     }
     server.settle(environment, checks, record);
 }

@@ -63,7 +63,7 @@ pub(crate) fn has_other_copies(world: &World, id: RequestId) -> bool {
 }
 
 fn carries(content: &PacketContent, id: RequestId) -> bool {
-    matches!(content, PacketContent::Request { request, .. } | Content::Answer { request, .. } if *request == id)
+    matches!(content, PacketContent::Request { request, .. } | PacketContent::Answer { request, .. } if *request == id)
 }
 
 /// Explains where a request or its answer is.
@@ -72,7 +72,7 @@ fn whereabouts(look: &Look<'_>, request: &Request) -> Vec<Cause> {
     let mut packets = look.timeline.world().environment.network.packets();
     if let Some(packet) = packets.find(|packet| carries(&packet.content, id) && packet.lost.is_none()) {
         let what = match packet.content {
-            Content::Answer { .. } => "The answer",
+            PacketContent::Answer { .. } => "The answer",
             _ => "The request",
         };
         let words = match (packet.held, look.find(asked).filter(|server| server.paused)) {

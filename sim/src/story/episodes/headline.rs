@@ -64,8 +64,8 @@ pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Optio
 
     // A fault or a step-down can take the sentence while a vote goes on.
     let writer = HeadlineWriter { reader, reach };
-    let is_open = |choice: Choice<'_>| stage.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
-    if let Some(Choice::Running(election)) = stage.best(RecordId(0), &is_open)
+    let is_open = |choice: Choice<'_>| writer.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
+    if let Some(Choice::Running(election)) = writer.best(RecordId(0), &is_open)
         && let Some(meter) = election.line(&reader.terms, reach).and_then(|line| line.meter)
     {
         return Some(meter.with_candidate());

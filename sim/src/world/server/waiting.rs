@@ -64,7 +64,7 @@ pub(crate) struct PendingAnswer {
 impl PendingAnswer {
     pub(crate) fn send(self, from: NodeId, environment: &mut Environment, cause: RecordId) {
         let (to, request, attempt) = self.who;
-        let content = Content::Answer { request, attempt, answer: self.answer };
+        let content = PacketContent::Answer { request, attempt, answer: self.answer };
         environment.send(Address::Server(from), Address::Client(to), content, cause);
     }
 }

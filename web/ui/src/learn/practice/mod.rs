@@ -41,7 +41,7 @@ fn PracticePage(Props { practice, notice }: &Props) -> Html {
 
     let (picture, marks) = match practice.stage {
         QuestionPhase::Open => (&question.picture, Marks::Picked(practice.picks)),
-        Stage::Scene(_, step) => (&practice.scenes[step].picture, Marks::None),
+        QuestionPhase::Scene(_, step) => (&practice.scenes[step].picture, Marks::None),
         QuestionPhase::Solved(verdict) => {
             let picks = told::answer(practice, verdict);
             (&question.picture, Marks::Solved { picks, explained: Some(practice.explained) })
@@ -73,9 +73,9 @@ fn PracticePage(Props { practice, notice }: &Props) -> Html {
 fn step_bar(dispatch: &Dispatch, practice: &Practice) -> Html {
     let (name, action) = match practice.stage {
         QuestionPhase::Open => ("Check", PracticeAction::Check),
-        Stage::Scene(_, step) if step + 1 == practice.scenes.len() => ("Show the answer", PracticeAction::Next),
+        QuestionPhase::Scene(_, step) if step + 1 == practice.scenes.len() => ("Show the answer", PracticeAction::Next),
         QuestionPhase::Solved(_) if practice.scope != Scope::Alone => ("Next question", PracticeAction::Next),
-        Stage::Scene(..) | QuestionPhase::Solved(_) => ("Next", PracticeAction::Next),
+        QuestionPhase::Scene(..) | QuestionPhase::Solved(_) => ("Next", PracticeAction::Next),
     };
     // The second half of a double click must not answer the next question.
     let (is_open, advance) = (practice.is_at_start(), on(dispatch, action));
@@ -86,7 +86,7 @@ fn step_bar(dispatch: &Dispatch, practice: &Practice) -> Html {
     };
 
     let mut bar = StepBar::new(StepButton::back((!is_open).then(|| on(dispatch, PracticeAction::Back))));
-    if let Stage::Scene(_, step) = practice.stage {
+    if let QuestionPhase::Scene(_, step) = practice.stage {
         bar.position = Some(Position::new(step + 1, practice.scenes.len()));
     }
     bar.next = Some(StepButton::next(Some(Callback::from(onclick))).labelled(name));

@@ -24,7 +24,7 @@ pub(super) fn told(dispatch: &Dispatch, practice: &Practice) -> Html {
     let key = format!("{}{:?}", practice.name.to_text(), practice.stage);
     let words = match practice.stage {
         QuestionPhase::Open => html! { <p class="muted">{ practice.question.instruction }</p> },
-        Stage::Scene(verdict, step) => scene(practice, verdict, &practice.scenes[step]),
+        QuestionPhase::Scene(verdict, step) => scene(practice, verdict, &practice.scenes[step]),
         QuestionPhase::Solved(verdict) => solution(dispatch, practice, verdict),
     };
     html! { <div {key} tabindex="0">{ words }</div> }

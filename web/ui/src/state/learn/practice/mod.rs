@@ -149,9 +149,9 @@ impl Practice {
             (Check | Next, QuestionPhase::Open) if self.picks == self.question.right() => self.answer(Grade::Right),
             (Check | Next, QuestionPhase::Open) => self.answer(Grade::Wrong),
             (Play, QuestionPhase::Solved(verdict)) => self.play(verdict),
-            (Next, Stage::Scene(verdict, step)) => self.show(verdict, step + 1),
+            (Next, QuestionPhase::Scene(verdict, step)) => self.show(verdict, step + 1),
             (Next, QuestionPhase::Solved(_)) => self.go_on(),
-            (Back, Stage::Scene(verdict, step)) if step > 0 => self.show(verdict, step - 1),
+            (Back, QuestionPhase::Scene(verdict, step)) if step > 0 => self.show(verdict, step - 1),
             (Back, QuestionPhase::Solved(verdict)) if !self.scenes.is_empty() => {
                 self.show(verdict, self.scenes.len() - 1)
             }
@@ -190,7 +190,7 @@ impl Practice {
     /// Shows a scene, or the answer after the last one.
     fn show(&mut self, verdict: Grade, step: usize) {
         self.stage =
-            if step < self.scenes.len() { Stage::Scene(verdict, step) } else { QuestionPhase::Solved(verdict) };
+            if step < self.scenes.len() { QuestionPhase::Scene(verdict, step) } else { QuestionPhase::Solved(verdict) };
     }
 
     fn go_on(&mut self) {

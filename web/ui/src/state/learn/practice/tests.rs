@@ -20,7 +20,7 @@ fn a_wrong_answer_plays_out_and_only_the_first_answer_counts() {
     for kind in Kind::ALL {
         let mut practice = marked(kind, |question| question.traps[0].picks);
         practice.apply(&Check);
-        assert_eq!(practice.stage, Stage::Scene(Grade::Wrong, 0), "{kind:?}");
+        assert_eq!(practice.stage, QuestionPhase::Scene(Grade::Wrong, 0), "{kind:?}");
         let (given, record) = (practice.given(), practice.record);
         assert!(given.as_ref().is_some_and(|given| !given.is_right));
 
