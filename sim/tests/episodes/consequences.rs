@@ -150,7 +150,7 @@ fn a_removed_server_is_no_voter_although_its_own_list_has_it() {
 
     let stopped = "The largest group has only 2 of 4 voters, so no write can commit.";
     watched.act(crash(1), 1);
-    assert_eq!((watched.headline().detail(), watched.meter().groups[0].voters), (stopped, 4));
+    assert_eq!((watched.headline().detail().as_str(), watched.meter().groups[0].voters), (stopped, 4));
 
     watched.wait(1_000);
     assert_eq!(watched.headline().lead(), "S3 and S4 can’t reach a majority, so they lose every election.");

@@ -82,7 +82,7 @@ fn the_write_of_a_crashed_leader_has_the_fate_of_its_card() {
 
         let card = outlook::entry(&watched.timeline, WRITE);
         let line = watched.last_running();
-        assert_eq!((card.fate, line.detail()), (fate, text));
+        assert_eq!((card.fate, line.detail().as_str()), (fate, text));
         assert!(line.reason.ends_with(&card.reason), "{line:?}");
     }
 }

@@ -12,7 +12,7 @@ use raftarium_sim::outlook::split_vote;
 pub(crate) use raftarium_sim::share::aims::{Aim, Aimed};
 use raftarium_sim::{Command, Order, ServerView, View, World};
 
-use crate::facts::heal::heal;
+use crate::facts::heal;
 use crate::facts::names::leader;
 use crate::widgets::sentence;
 
@@ -47,7 +47,7 @@ pub(crate) fn resolve(aim: Aim, pattern: &[Command], view: &View, world: &World)
             let found = split_vote::find(&[world]).map_err(|why| sentence(&why.to_string()))?;
             return Ok(Resolved { wait: found.wait, commands: found.commands });
         }
-        Aim::Heal => at_least_one(heal(world, view), "There are no faults to heal.")?,
+        Aim::Heal => at_least_one(heal::commands(world, view), "There are no faults to heal.")?,
         Aim::Snapshots => {
             let commands = view.servers.iter().map(|server| Command::Compact { server: server.id });
             let possible = commands.filter(|command| world.check(command).is_ok()).collect();

@@ -3,7 +3,7 @@
 use raftarium_sim::{Command, View, World};
 
 /// Returns the commands that end all faults of links, disks, clocks and processes.
-pub(crate) fn heal(world: &World, view: &View) -> Vec<Command> {
+pub(crate) fn commands(world: &World, view: &View) -> Vec<Command> {
     let mut commands = world.mends();
 
     // A removed server doesn't know that it has left, and would disturb the others after a restart.

@@ -4,7 +4,7 @@ use raftarium_sim::View;
 use yew::prelude::*;
 
 use crate::facts::aims::{self, Aim};
-use crate::facts::heal::heal;
+use crate::facts::heal;
 use crate::facts::names;
 use crate::lab::actions::verbs::scene::{aimed, with_scene};
 use crate::state::{About, Action, LiveRun, NoticeAction, State, latest, use_dispatch};
@@ -18,7 +18,7 @@ pub(crate) struct Props {
 impl Props {
     pub(crate) fn of(state: &State) -> Self {
         let has_leader = |run: &LiveRun| names::leader(&run.view).is_some();
-        let has_faults = |run: &LiveRun| run.with_world(|world| !heal(world, &run.view).is_empty());
+        let has_faults = |run: &LiveRun| run.with_world(|world| !heal::commands(world, &run.view).is_empty());
         Self {
             has_leader: state.run.clusters().any(has_leader),
             needs_healing: state.run.clusters().any(has_faults) || !state.run.schedule.is_empty(),

@@ -61,13 +61,14 @@ pub(crate) fn Story(Props { told, view, reason, awaits_play, .. }: &Props) -> Ht
 
     let onclose = asked.close();
     let close = onclose.reform(|_| focus(WHY));
-    let lead = if *awaits_play { PRESS_PLAY } else { headline.map_or(NOTHING_YET, Line::lead) };
+    let lead: String =
+        if *awaits_play { PRESS_PLAY.into() } else { headline.map_or_else(|| NOTHING_YET.into(), Line::lead) };
     let detail = headline.map(Line::detail).filter(|detail| !detail.is_empty());
     html! {
         <>
             <Headline
-                lead={coloured(lead, view)}
-                detail={detail.map(|detail| coloured(detail, view))}
+                lead={coloured(&lead, view)}
+                detail={detail.map(|detail| coloured(&detail, view))}
                 why={headline.and_then(|line| asked.why(line))}
                 meter={told.meter.clone()}
             />

@@ -5,7 +5,7 @@ use raftarium_sim::{Command, Op, ReadBy, Request, RequestStatus, View};
 use yew::prelude::*;
 
 use crate::common::moves;
-use crate::facts::heal::heal;
+use crate::facts::heal;
 use crate::facts::names::leader;
 use crate::learn::wording::Wording;
 use crate::state::{Action, Dispatch, RunAction, State, latest};
@@ -62,7 +62,7 @@ pub(super) fn action(control: Control, state: &State) -> Option<Action> {
         Control::CrashLeader => moves::crash_leader(view),
         Control::Split => moves::split(view),
         Control::Heal => {
-            let commands = state.run.with_world(|world| heal(world, view));
+            let commands = state.run.with_world(|world| heal::commands(world, view));
             (!commands.is_empty()).then(|| RunAction::DoAll(commands).into())
         }
         Control::Read => read(view),

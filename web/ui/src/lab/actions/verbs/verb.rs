@@ -136,7 +136,7 @@ macro_rules! verbs_on {
 verbs_on!(server, Server, fn(&VerbContext<'_>, NodeId) -> Action);
 verbs_on!(link, Link, fn(&VerbContext<'_>, NodeId, NodeId) -> Action);
 verbs_on!(packet, Packet, PacketAct);
-verbs_on!(entry, LogCell, fn(LogCell) -> Action);
+verbs_on!(entry, Entry, fn(LogCell) -> Action);
 verbs_on!(client, Client, fn(ClientId) -> Action);
 verbs_on!(cluster, Cluster, fn(&VerbContext<'_>) -> Action);
 
