@@ -118,16 +118,6 @@ impl Channel {
         self.decrypt(number, sealed)
     }
 
-    /// Does the same as [`open_with_gaps`](Self::open_with_gaps).
-    ///
-    /// # Errors
-    ///
-    /// If the other side did not send this record, or it arrived before.
-    #[deprecated(note = "use `open_next` for a stream such as TCP, or `open_with_gaps` for packets that can get lost")]
-    pub fn open(&mut self, record: &[u8]) -> Result<Vec<u8>, Refusal> {
-        self.open_with_gaps(record)
-    }
-
     fn decrypt(&mut self, number: u64, sealed: &[u8]) -> Result<Vec<u8>, Refusal> {
         let mut data = vec![0; sealed.len()];
         let length = self.state.read_message(number, sealed, &mut data).map_err(|_| Refusal::Forged)?;

@@ -117,19 +117,6 @@ fn with_gaps_records_may_overtake_each_other() {
     }
 }
 
-/// Programs that call the method by its first name keep its behaviour.
-#[test]
-#[expect(deprecated, reason = "this is its test")]
-fn the_deprecated_method_allows_gaps() {
-    let [one, two, _] = parties();
-    let (mut sender, mut receiver) = connect(&one, &two).expect("valid");
-    let [first, _, third] = [1, 2, 3].map(|number| sender.seal(&[number]).expect("short"));
-    assert_eq!(
-        [&third, &first, &first].map(|record| receiver.open(record)),
-        [Ok(vec![3]), Ok(vec![1]), Err(Refusal::Repeated)]
-    );
-}
-
 #[test]
 fn a_record_has_a_longest_length() {
     let [one, two, _] = parties();
