@@ -1,7 +1,6 @@
 //! A client that repeats each request until a server answers it. Its session ensures that each command is applied only
 //! once.
 
-use std::io::ErrorKind;
 use std::thread;
 use std::time::Duration;
 
@@ -17,14 +16,6 @@ use crate::store::{Command, Response};
 
 /// The time after which a client gives up.
 const RETRY_MAX: Duration = Duration::from_secs(60);
-
-/// The number of closed connections in a row that show that the servers cannot read a request.
-const CLOSED_MAX: u32 = 10;
-
-/// The server has accepted the connection, and closed it after the request. It has crashed, or cannot read the request.
-#[derive(Debug, thiserror::Error)]
-#[error("the other side has closed the connection")]
-pub(crate) struct Closed;
 
 pub(crate) struct Client {
     addresses: Addresses,
@@ -102,32 +93,19 @@ impl Client {
 
     /// Asks one server after the other until one of them answers.
     pub(crate) fn ask(&mut self, request: &Request) -> Result<Answer> {
-        let (clock, bytes, mut closed) = (Clock::start(), encode(request)?, 0);
+        let (clock, bytes) = (Clock::start(), encode(request)?);
         loop {
-            let answer = self.try_ask(&bytes);
-            closed = answer.as_ref().map_or_else(|error| closed + u32::from(error.is::<Closed>()), |_| 0);
-            if closed >= CLOSED_MAX
-                && let Request::ChangeMembers { new: Some((_, Address::Name(name))), .. } = request
-            {
-                let cause = "Servers of version 0.1.0 need a numeric address, like 127.0.0.1:7104";
-                return Err(format!("the servers close the connection when they get `{name}`. {cause}").into());
-            }
-            let (next, failure) = match answer {
-                Ok(Answer::NotLeader(Some((leader, address)))) => {
-                    self.learn(leader, address);
-                    (leader, format!("{} does not lead; it names {leader}", self.server))
-                }
-                Ok(Answer::NotLeader(None)) => (self.next_server(), "no leader is known".into()),
-                Ok(Answer::Again(why)) => (self.next_server(), why),
+            let failure = match self.try_ask(&bytes) {
+                Ok(Answer::Again(why)) => why,
                 Ok(Answer::Refused(why)) => return Err(why.into()),
                 Ok(answer) => return Ok(answer),
-                Err(error) => (self.next_server(), format!("{}: {error}", self.server)),
+                Err(error) => format!("{}: {error}", self.server),
             };
             if clock.elapsed() > RETRY_MAX {
                 return Err(format!("no answer for {RETRY_MAX:?}; the last failure was: {failure}").into());
             }
             thread::sleep(Duration::from_millis(30));
-            self.turn_to(next);
+            self.turn_to(self.next_server());
         }
     }
 
@@ -143,10 +121,7 @@ impl Client {
             None => self.connect()?,
         };
         connection.send(request)?;
-        let answer = match connection.receive() {
-            Err(error) if error.kind() == ErrorKind::UnexpectedEof => return Err(Closed.into()),
-            answer => answer?,
-        };
+        let answer = connection.receive()?;
         // After an error, the connection is closed. Otherwise, a late answer could be taken for the answer to the next
         // request.
         self.connection = Some(connection);

@@ -1,11 +1,13 @@
 //! The commands of the program, and their options.
 
 use std::io::{BufRead, Write};
-use std::num::NonZeroU64;
+use std::num::{NonZeroU32, NonZeroU64};
 use std::path::PathBuf;
 use std::thread;
 use std::time::Duration;
 
+use clap::error::ErrorKind;
+use clap::{ArgAction, Args, Parser, Subcommand};
 use raftarium::Address;
 use raftarium::wire::{Addresses, CLIENT, Created, Identity, addresses, create_files};
 use raftarium_core::{ClusterId, NodeId};
@@ -68,38 +70,110 @@ Options: --dir DIR                  the folder of the files (cluster-data)
 /// The members of a new cluster. All other servers join it later.
 const FIRST: [u64; 3] = [1, 2, 3];
 
+const SERVERS: &str = "1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103,4=127.0.0.1:7104";
+
+/// The command line. [`HELP`] explains it.
+#[derive(Parser)]
+#[command(name = "cluster", disable_help_flag = true, disable_help_subcommand = true, args_override_self = true)]
+struct Arguments {
+    #[command(subcommand)]
+    task: Option<Task>,
+    #[command(flatten)]
+    options: Options,
+    #[arg(long, global = true, action = ArgAction::Help)]
+    help: (),
+}
+
+#[derive(Subcommand)]
+enum Task {
+    Help,
+    Start,
+    Init {
+        id: u64,
+    },
+    Rotate {
+        id: u64,
+    },
+    Serve {
+        id: u64,
+    },
+    Recover {
+        id: u64,
+    },
+    Load {
+        megabytes: usize,
+        seconds: u64,
+    },
+    Bench {
+        seconds: u64,
+    },
+    Chaos {
+        seconds: u64,
+        seed: Option<u64>,
+    },
+    Shell,
+    #[command(flatten)]
+    Order(Order),
+}
+
+/// A command for running servers. It can also be a line of the shell.
+#[derive(Parser)]
+#[command(arg_required_else_help = false, disable_help_flag = true, disable_help_subcommand = true)]
+pub(crate) enum Order {
+    Put {
+        #[arg(allow_hyphen_values = true)]
+        key: String,
+        #[arg(allow_hyphen_values = true)]
+        value: String,
+    },
+    Get {
+        #[arg(allow_hyphen_values = true)]
+        key: String,
+    },
+    Incr {
+        #[arg(allow_hyphen_values = true)]
+        key: String,
+        #[arg(allow_negative_numbers = true, default_value_t = 1)]
+        by: i64,
+    },
+    LimitSessions {
+        max: NonZeroU32,
+    },
+    Add {
+        id: u64,
+        address: String,
+    },
+    Remove {
+        id: u64,
+    },
+    Replace {
+        old: u64,
+        new: u64,
+        address: String,
+    },
+    Compare,
+    Prioritize {
+        id: u64,
+        priority: u32,
+    },
+    Dump {
+        id: u64,
+    },
+}
+
+#[derive(Args)]
 pub(crate) struct Options {
-    words: Vec<String>,
+    #[arg(long, global = true, default_value = "cluster-data")]
     dir: PathBuf,
+    #[arg(long, global = true, default_value = SERVERS, value_parser = addresses)]
     pub(crate) servers: Addresses,
+    #[arg(long, global = true, default_value = "1000")]
     pub(crate) snapshot_after: NonZeroU64,
+    #[arg(long, global = true, default_value = "0", value_parser = |word: &str| word.parse().map(ClusterId))]
     pub(crate) cluster: ClusterId,
 }
 
 impl Options {
-    fn read() -> Result<Self> {
-        let mut options = Self {
-            words: vec![],
-            dir: "cluster-data".into(),
-            servers: addresses("1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103,4=127.0.0.1:7104")?,
-            snapshot_after: NonZeroU64::new(1_000).expect("not zero"),
-            cluster: ClusterId::default(),
-        };
-        let mut arguments = std::env::args().skip(1);
-        while let Some(argument) = arguments.next() {
-            let mut value = || arguments.next().ok_or_else(|| format!("{argument} needs a value"));
-            match argument.as_str() {
-                "--dir" => options.dir = value()?.into(),
-                "--servers" => options.servers = addresses(&value()?)?,
-                "--snapshot-after" => options.snapshot_after = value()?.parse()?,
-                "--cluster" => options.cluster = ClusterId(value()?.parse()?),
-                _ if argument.starts_with("--") => return Err(format!("{argument} is not known; try `help`").into()),
-                _ => options.words.push(argument),
-            }
-        }
-        Ok(options)
-    }
-
     /// Returns the identity of a server, or of the clients.
     pub(crate) fn identity(&self, id: NodeId) -> Identity {
         Identity::new(&self.dir, self.cluster, id)
@@ -118,41 +192,50 @@ impl Options {
 
 pub(crate) fn run() -> Result<()> {
     log();
-    let options = Options::read()?;
-    let words: Vec<_> = options.words.iter().map(String::as_str).collect();
-    match words[..] {
-        [] | ["help"] => print!("{HELP}"),
-        ["start"] => start(&options)?,
-        ["init", id] => init(&options, number(id)?)?,
-        ["rotate", id] => {
-            let identity = options.identity(number(id)?);
+    let Arguments { task, options, .. } = match Arguments::try_parse() {
+        Err(error) if error.kind() == ErrorKind::DisplayHelp => Arguments::parse_from(["cluster"]),
+        parsed => parsed.map_err(one_line)?,
+    };
+    match task.unwrap_or(Task::Help) {
+        Task::Help => print!("{HELP}"),
+        Task::Start => start(&options)?,
+        Task::Init { id } => init(&options, NodeId(id))?,
+        Task::Rotate { id } => {
+            let identity = options.identity(NodeId(id));
             identity.rotate()?;
             println!("{} has a new key. {}", identity.id(), identity.copies());
         }
-        ["serve", id] => service::run(&options, number(id)?)?,
-        ["recover", id] => println!("{}", raftarium::recover::<Values>(options.folder(number(id)?))?),
-        ["load", megabytes, seconds] => {
-            load::load(&options, megabytes.parse()?, Duration::from_secs(seconds.parse()?))?;
-        }
-        ["bench", seconds] => load::bench(&options, Duration::from_secs(seconds.parse()?))?,
-        ["chaos", seconds] => chaos::run(Duration::from_secs(seconds.parse()?), 0)?,
-        ["chaos", seconds, seed] => chaos::run(Duration::from_secs(seconds.parse()?), seed.parse()?)?,
-        ["shell"] => {
+        Task::Serve { id } => service::run(&options, NodeId(id))?,
+        Task::Recover { id } => println!("{}", raftarium::recover::<Values>(options.folder(NodeId(id)))?),
+        Task::Load { megabytes, seconds } => load::load(&options, megabytes, Duration::from_secs(seconds))?,
+        Task::Bench { seconds } => load::bench(&options, Duration::from_secs(seconds))?,
+        Task::Chaos { seconds, seed } => chaos::run(Duration::from_secs(seconds), seed.unwrap_or(0))?,
+        Task::Shell => shell(options.client())?,
+        Task::Order(order) => {
             let mut client = options.client();
-            for line in std::io::stdin().lock().lines() {
-                let said = say(&mut client, &line?.split_whitespace().collect::<Vec<_>>());
-                println!("{}", said.unwrap_or_else(|error| format!("error: {error}")));
-                std::io::stdout().flush()?;
-            }
-            client.close()?;
-        }
-        _ => {
-            let mut client = options.client();
-            println!("{}", say(&mut client, &words)?);
+            println!("{}", say(&mut client, order)?);
             client.close()?;
         }
     }
     Ok(())
+}
+
+/// Answers each line of the standard input with one line.
+fn shell(mut client: Client) -> Result<()> {
+    for line in std::io::stdin().lock().lines() {
+        let order = Order::try_parse_from(["shell"].into_iter().chain(line?.split_whitespace()));
+        let said = order.map_err(|error| one_line(error).into()).and_then(|order| say(&mut client, order));
+        println!("{}", said.unwrap_or_else(|error| format!("error: {error}")));
+        std::io::stdout().flush()?;
+    }
+    client.close()
+}
+
+/// Returns the first paragraph of an error, which says what is wrong.
+fn one_line(error: clap::Error) -> String {
+    let text = error.to_string();
+    let lines = text.trim_start_matches("error: ").lines().take_while(|line| !line.is_empty());
+    format!("{}; try `cluster help`", Vec::from_iter(lines.map(str::trim)).join(" "))
 }
 
 /// Logs warnings and errors. The program itself prints the error that ends it, which `options` would log too.
@@ -163,10 +246,6 @@ fn log() {
     });
     let lines = tracing_subscriber::fmt::layer().without_time().with_level(false).with_target(false);
     tracing_subscriber::registry().with(lines.with_writer(std::io::stderr).with_filter(is_warning)).init();
-}
-
-fn number(word: &str) -> Result<NodeId> {
-    Ok(NodeId(word.parse().map_err(|_| format!("`{word}` is not the number of a server"))?))
 }
 
 /// Runs a cluster in this process. The first start creates its files.
@@ -200,33 +279,34 @@ fn init(options: &Options, id: NodeId) -> Result<()> {
 }
 
 /// Runs a command of a client or an operator, and returns the answer as a line.
-pub(crate) fn say(client: &mut Client, words: &[&str]) -> Result<String> {
-    let command = match *words {
-        ["put", key, value] => Command::Put { key: key.into(), value: value.into() },
-        ["incr", key] => Command::Incr { key: key.into(), by: 1 },
-        ["incr", key, by] => Command::Incr { key: key.into(), by: by.parse()? },
-        ["limit-sessions", max] => Command::LimitSessions(max.parse()?),
-        ["get", key] => return Ok(client.get(key)?.unwrap_or_else(|| "(nothing)".into())),
-        _ => return ask(client, words),
-    };
-    match client.command(&command)? {
+pub(crate) fn say(client: &mut Client, order: Order) -> Result<String> {
+    match order {
+        Order::Put { key, value } => apply(client, &Command::Put { key, value }),
+        Order::Get { key } => Ok(client.get(&key)?.unwrap_or_else(|| "(nothing)".into())),
+        Order::Incr { key, by } => apply(client, &Command::Incr { key, by }),
+        Order::LimitSessions { max } => apply(client, &Command::LimitSessions(max)),
+        Order::Add { id, address } => change(client, None, Some((NodeId(id), address.parse()?))),
+        Order::Remove { id } => change(client, Some(NodeId(id)), None),
+        Order::Replace { old, new, address } => {
+            change(client, Some(NodeId(old)), Some((NodeId(new), address.parse()?)))
+        }
+        Order::Compare => change(client, None, None),
+        Order::Prioritize { id, priority } => ask(client, NodeId(id), &Request::Prioritize(priority)),
+        Order::Dump { id } => ask(client, NodeId(id), &Request::Dump),
+    }
+}
+
+fn apply(client: &mut Client, command: &Command) -> Result<String> {
+    match client.command(command)? {
         Response::Done => Ok("ok".into()),
         Response::Total(total) => Ok(total.to_string()),
         Response::Refused(why) => Err(why.into()),
     }
 }
 
-/// Runs an operator's command.
-fn ask(client: &mut Client, words: &[&str]) -> Result<String> {
-    let answer = match *words {
-        ["add", id, at] => return change(client, None, Some((number(id)?, at.parse()?))),
-        ["remove", id] => return change(client, Some(number(id)?), None),
-        ["replace", old, new, at] => return change(client, Some(number(old)?), Some((number(new)?, at.parse()?))),
-        ["compare"] => return change(client, None, None),
-        ["prioritize", id, priority] => client.ask_only(number(id)?, &Request::Prioritize(priority.parse()?))?,
-        ["dump", id] => client.ask_only(number(id)?, &Request::Dump)?,
-        _ => return Err(format!("`{}` is not known; try `help`", words.join(" ")).into()),
-    };
+/// Sends an operator's request to one server.
+fn ask(client: &mut Client, server: NodeId, request: &Request) -> Result<String> {
+    let answer = client.ask_only(server, request)?;
     let Answer::Text(text) = answer else { return Err(format!("an unexpected answer: {answer:?}").into()) };
     Ok(text)
 }

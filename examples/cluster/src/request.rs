@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use raftarium::Address;
+use raftarium_core::NodeId;
 use raftarium_core::sessions::SessionId;
-use raftarium_core::{LogIndex, NodeId};
 use serde::{Deserialize, Serialize};
 
 use crate::store::Response;
@@ -18,11 +18,11 @@ pub(crate) enum Request {
     Dump,
     /// Change the members step by step: `old` leaves, and `new` joins with this address.
     ChangeMembers { old: Option<NodeId>, new: Option<(NodeId, Address)> },
-    /// Hash the data that this server had after the last [`NoteData`](crate::store::Command::NoteData).
-    Hash,
+    /// Requests travel by position, so an unused request stays.
+    Unused4,
     /// Change the priority of this server in elections.
     Prioritize(u32),
-    /// Compare the data of all servers. A server of version 0.1.0 closes the connection instead.
+    /// Compare the data of all servers.
     Compare,
 }
 
@@ -34,10 +34,9 @@ pub(crate) enum Answer {
     Text(String),
     /// The members are as wanted. These are the voters.
     Voters(Vec<NodeId>),
-    /// The answer to [`Request::Hash`].
-    Hash(Option<(LogIndex, u64)>),
-    /// Another server leads, if one is known. Servers of version 0.1.0 send this.
-    NotLeader(Option<(NodeId, Address)>),
+    /// Answers travel by position, so these two unused answers stay.
+    Unused4,
+    Unused5,
     /// The server cannot answer now, or cannot tell the outcome. The client can ask again, here or elsewhere.
     Again(String),
     /// The request has failed, and will never take effect.

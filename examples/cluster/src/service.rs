@@ -68,10 +68,7 @@ pub(crate) fn answer(raft: &Raft<Values>, request: Request) -> Result<Answer, Er
             unsure @ Agreement::CannotTell(_) => Answer::Unsure(unsure.to_string()),
             agreement => Answer::Text(agreement.to_string()),
         },
-        Request::Hash => {
-            let noted = raft.read_here(|values, _| values.noted.clone()).wait()?;
-            Answer::Hash(noted.map(|noted| (LogIndex(noted.index), noted.hash())))
-        }
+        Request::Unused4 => Answer::Refused("the servers do not know this request".into()),
         Request::Prioritize(priority) => {
             raft.prioritize(priority).wait()?;
             Answer::Text("ok".into())

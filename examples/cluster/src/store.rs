@@ -19,7 +19,7 @@ pub(crate) enum Command {
         key: String,
         by: i64,
     },
-    /// Keeps the current data for a comparison. Version 0.1.0 knows no other way to compare servers.
+    /// Changes nothing. The logs of earlier releases can contain it.
     NoteData,
     /// Limits the number of sessions. All servers must have the same limit, so only a log entry can change it.
     LimitSessions(NonZeroU32),
@@ -37,7 +37,7 @@ impl StateMachine for Values {
     type Command = Command;
     type Answer = Response;
 
-    fn apply(&mut self, command: Command, at: At) -> Response {
+    fn apply(&mut self, command: Command, _: At) -> Response {
         match command {
             Command::Put { key, value } => {
                 self.part_mut(&key).insert(key, value);
@@ -51,11 +51,7 @@ impl StateMachine for Values {
                 *value = total.to_string();
                 Response::Total(total)
             }
-            Command::NoteData => {
-                self.noted = Some(Noted { index: at.index, parts: self.parts.clone() });
-                Response::Done
-            }
-            Command::LimitSessions(_) => Response::Done,
+            Command::NoteData | Command::LimitSessions(_) => Response::Done,
         }
     }
 
@@ -82,26 +78,7 @@ impl StateMachine for Values {
 /// part, and only while it is shared. A snapshot can therefore be written from a copy while the original changes.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Values {
-    parts: Parts,
-    /// Snapshots leave it out, because a server must not report the data of another one.
-    #[serde(skip)]
-    pub(crate) noted: Option<Noted>,
-}
-
-type Parts = Vec<Arc<BTreeMap<String, String>>>;
-
-/// The data after the last [`Command::NoteData`].
-#[derive(Clone)]
-pub(crate) struct Noted {
-    pub(crate) index: u64,
-    parts: Parts,
-}
-
-impl Noted {
-    /// Returns the hash that version 0.1.0 computes for the same data.
-    pub(crate) fn hash(&self) -> u64 {
-        crc32fast::hash(&postcard::to_allocvec(&self.parts).expect("memory takes any length")).into()
-    }
+    parts: Vec<Arc<BTreeMap<String, String>>>,
 }
 
 /// With 90 MB of values, a part has 90 kB. Copying it takes less time than a sync.
@@ -109,7 +86,7 @@ const PARTS: usize = 1_024;
 
 impl Default for Values {
     fn default() -> Self {
-        Self { parts: vec![Arc::default(); PARTS], noted: None }
+        Self { parts: vec![Arc::default(); PARTS] }
     }
 }
 
