@@ -1,12 +1,14 @@
 //! The commands that every program of a service gets.
 
+mod arguments;
+
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::sync::{Arc, OnceLock};
-use std::time::Duration;
 use std::{env, fmt, io, process, thread};
 
+use clap::ArgMatches;
 use tracing_subscriber::filter::LevelFilter;
 
 use crate::admin::requests::{Access, AdminRequest, Answer};
@@ -20,53 +22,6 @@ use crate::raft::handle::Handle;
 use crate::storage::{CONFLICT, backup, skips};
 use crate::sys::files;
 use crate::sys::{self, system};
-
-const HELP: &str = "\
-A replicated service. Create a cluster of three servers:
-
-    PROGRAM key FOLDER ID ADDRESS [INFO]     create the key of a server, and print its line for the list of servers
-    PROGRAM create FOLDER SERVERS            create the files of a server. SERVERS is a file with the lines of all of them
-    PROGRAM serve FOLDER                     run a server. Ctrl-C or SIGTERM hands over its leadership, and ends it
-
-ADDRESS is for the other servers, like 10.0.0.1:7101. INFO is a text that the service uses, often its address for clients.
-
-Options of `serve`:
-
-    --listen ADDRESS          listen at another address than the one that the others know
-    --record DIRECTORY        keep the last inputs of the server, for `raftarium replay`
-    --record-hidden DIRECTORY the same without the commands of users
-    --autopilot SECONDS       while it leads, replace a voter that is silent for this time by a spare
-    --spare                   be such a spare, after `add --learner`
-
-With the folder of any server that runs:
-
-    PROGRAM status FOLDER                    show the cluster as this server sees it; also with --json or --servers
-    PROGRAM compare FOLDER                   check that all voters have the same data
-    PROGRAM handover FOLDER [ID]             let another server lead
-    PROGRAM backup FOLDER FILE               save the data
-    PROGRAM remove FOLDER ID                 remove a server, whether it runs or not
-    PROGRAM add FOLDER SERVER                add a server. SERVER is a file with its line. With --learner, it gets no vote
-    PROGRAM replace FOLDER ID SERVER         replace a server by a new one
-
-With the folder of the server itself:
-
-    PROGRAM metrics FOLDER                   print its metrics for Prometheus. `status --prometheus` prints the older ones
-    PROGRAM snapshot FOLDER                  take a snapshot, and shorten the log
-    PROGRAM rebuild FOLDER                   replace its wrong data by that of a healthy leader
-
-Before `add` and `replace`, run the new server:
-
-    PROGRAM status FOLDER --servers > SERVERS
-    PROGRAM key NEW-FOLDER ID ADDRESS [INFO] > SERVER
-    PROGRAM join NEW-FOLDER SERVERS
-    PROGRAM serve NEW-FOLDER
-
-After a disaster:
-
-    PROGRAM restore FOLDER SERVERS FILE      like `create`, with the data of a backup
-    PROGRAM recover FOLDER                   go on with one server, if the majority is lost for good
-    PROGRAM skip FOLDER ENTRY                refuse a command at which all servers fail. Run it for each of them
-";
 
 /// Runs the command that the arguments of this process name. For `serve`, it returns the running server, and the service can begin
 /// its work. For all other commands, it returns `None`, and the program should end.
@@ -105,14 +60,15 @@ impl fmt::Debug for Plain {
 fn run<M: StateMachine>(options: Options<M>) -> Result<Option<Raft<M>>> {
     let words: Vec<String> = env::args().skip(1).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    if let ["serve", words @ ..] = &words[..]
-        && words != ["--help"]
-    {
-        let (folder, options) = serve_options(options, words)?;
-        return serve(options.untyped, Path::new(folder)).map(Raft::new).map(Some);
-    }
     let program = env::args().next().map(PathBuf::from);
     let program = program.as_deref().and_then(Path::file_name).map_or("PROGRAM".into(), |name| name.to_string_lossy());
+    if words.first() == Some(&"serve")
+        && let Some((_, given)) = arguments::parse(&program, &options.untyped.own, &words)?
+    {
+        let folder = Path::new(value::<String>(&given, "FOLDER"));
+        return serve(serve_options(options, &given)?.untyped, folder).map(Raft::new).map(Some);
+    }
+
     let text = carry_out(&options.untyped, &program, &words, &|step| _ = writeln!(io::stderr(), "{step}"))?;
     io::stdout().write_all(text.as_bytes())?;
     Ok(None)
@@ -128,56 +84,56 @@ pub(crate) fn carry_out(
     if let Some(output) = options.own.run(program, words) {
         return output;
     }
-    let secure = options.security();
-    let access = |folder: &str| Access::new(Path::new(folder), &secure);
-    let text = |folder, order| {
-        access(folder)?.give(&order, tell, |answer| match answer {
+    let Some((command, given)) = arguments::parse(program, &options.own, words)? else {
+        return Ok(arguments::help(program, &options.own));
+    };
+    let word = |name| value::<String>(&given, name).as_str();
+    let id = || *value::<u64>(&given, "ID");
+
+    let (folder, secure) = (word("FOLDER"), options.security());
+    let access = || Access::new(Path::new(folder), &secure);
+    let text = |order| {
+        access()?.give(&order, tell, |answer| match answer {
             Answer::Text(text) => Ok(Some(text)),
             _ => Err("the server has sent no text".into()),
         })
     };
-    let change = |folder, old, new| text(folder, AdminRequest::Change(old, new)).map(|text| text + "\n");
-    let status = |folder| access(folder)?.status(None);
+    let change = |old, new| text(AdminRequest::Change(old, new)).map(|text| text + "\n");
+    let status = || access()?.status(None);
     let nothing = |()| String::new();
-    Ok(match words[..] {
-        [] | ["help" | "--help" | "-h"] | ["serve", "--help"] => {
-            HELP.replace("PROGRAM", program) + &options.own.help(program)
+    Ok(match command.as_str() {
+        "key" => key(folder, id(), word("ADDRESS").parse()?, given.get_one("INFO").map_or("", String::as_str))? + "\n",
+        "create" => create(folder, &read(word("SERVERS"))?).map(nothing)?,
+        "join" => join(folder, &read(word("SERVERS"))?).map(nothing)?,
+        "restore" => {
+            let file = word("FILE");
+            let bytes = system().read(Path::new(file)).map_err(|error| format!("{file}: {error}"))?;
+            backup::read(&bytes).map_err(|why| format!("{file}: {why}"))?;
+            restore_with(options.service, Path::new(folder), &read(word("SERVERS"))?, &bytes).map(nothing)?
         }
-        ["key", folder, id, address] => key(folder, number(id)?, address.parse()?, "")? + "\n",
-        ["key", folder, id, address, info] => key(folder, number(id)?, address.parse()?, info)? + "\n",
-        ["create", folder, servers] => create(folder, &read(servers)?).map(nothing)?,
-        ["join", folder, servers] => join(folder, &read(servers)?).map(nothing)?,
-        ["restore", folder, servers, backup] => {
-            let bytes = system().read(Path::new(backup)).map_err(|error| format!("{backup}: {error}"))?;
-            backup::read(&bytes).map_err(|why| format!("{backup}: {why}"))?;
-            restore_with(options.service, Path::new(folder), &read(servers)?, &bytes).map(nothing)?
+        "recover" => recover_with(options.service, Path::new(folder), &secure)? + "\n",
+        "skip" => {
+            skip(folder, *value(&given, "ENTRY"))?;
+            "Start this server again. Its `status` shows whether it waits for others.\n".into()
         }
-        ["recover", folder] => recover_with(options.service, Path::new(folder), &secure)? + "\n",
-        ["skip", folder, entry] => skip(
-            folder,
-            entry.parse().map_err(|_| format!("`{}` is not the number of an entry", entry.escape_debug()))?,
-        )
-        .map(|()| "Start this server again. Its `status` shows whether it waits for others.\n".into())?,
-        ["status", folder] => status(folder)?.to_string(),
-        ["status", folder, "--json"] => serde_json::to_string(&status(folder)?)? + "\n",
-        ["status", folder, "--prometheus"] => status(folder)?.prometheus(),
-        ["status", folder, "--servers"] => text(folder, AdminRequest::Servers)?,
-        ["add", folder, server] => change(folder, None, Some(line(server)?))?,
-        ["add", folder, server, "--learner"]
-        | ["add", folder, "--learner", server]
-        | ["add", "--learner", folder, server] => {
-            let (id, peer) = line(server)?;
-            text(folder, AdminRequest::AddLearner(id, peer))?
+        "status" if given.get_flag("json") => serde_json::to_string(&status()?)? + "\n",
+        "status" if given.get_flag("prometheus") => status()?.prometheus(),
+        "status" if given.get_flag("servers") => text(AdminRequest::Servers)?,
+        "status" => status()?.to_string(),
+        "add" if given.get_flag("learner") => {
+            let (id, peer) = line(word("SERVER"))?;
+            text(AdminRequest::AddLearner(id, peer))?
         }
-        ["compare", folder] => text(folder, AdminRequest::Compare)?,
-        ["handover", folder] => text(folder, AdminRequest::HandOver(None))?,
-        ["handover", folder, id] => text(folder, AdminRequest::HandOver(Some(number(id)?)))?,
-        ["metrics", folder] => text(folder, AdminRequest::Metrics)?,
-        ["snapshot", folder] => text(folder, AdminRequest::Snapshot)?,
-        ["rebuild", folder] => text(folder, AdminRequest::Rebuild)?,
-        ["remove", folder, id] => change(folder, Some(number(id)?), None)?,
-        ["replace", folder, id, server] => change(folder, Some(number(id)?), Some(line(server)?))?,
-        ["backup", folder, file] => {
+        "add" => change(None, Some(line(word("SERVER"))?))?,
+        "compare" => text(AdminRequest::Compare)?,
+        "handover" => text(AdminRequest::HandOver(given.get_one("ID").copied()))?,
+        "metrics" => text(AdminRequest::Metrics)?,
+        "snapshot" => text(AdminRequest::Snapshot)?,
+        "rebuild" => text(AdminRequest::Rebuild)?,
+        "remove" => change(Some(id()), None)?,
+        "replace" => change(Some(id()), Some(line(word("SERVER"))?))?,
+        "backup" => {
+            let file = word("FILE");
             if !backup::may_replace(Path::new(file)) {
                 return Err(format!("{file}: exists, and is no backup. Choose another name").into());
             }
@@ -186,7 +142,7 @@ pub(crate) fn carry_out(
                 return Err(backup::in_conflict().into());
             }
             let mut bytes = vec![];
-            access(folder)?.give(&AdminRequest::Backup, tell, |answer| match answer {
+            access()?.give(&AdminRequest::Backup, tell, |answer| match answer {
                 Answer::Part(part) => {
                     bytes.extend(&part);
                     Ok(part.is_empty().then_some(()))
@@ -200,44 +156,36 @@ pub(crate) fn carry_out(
             }
             format!("{file} has {} bytes\n", bytes.len())
         }
-        _ => return Err(unknown(program, words).into()),
+        _ => unreachable!("`run` handles `serve`"),
     })
 }
 
-/// Returns the error for an unknown command, or for a known one with wrong arguments.
-fn unknown(program: &str, words: &[&str]) -> String {
-    let start = format!("PROGRAM {} ", words.first().copied().unwrap_or_default());
-    let usage = HELP.lines().find_map(|line| line.trim_start().strip_prefix(&start)?.split("  ").next());
-    let next = usage.map_or_else(|| "help".to_owned(), |usage| format!("{} {usage}", words[0]));
-    format!("`{}` is not a command; try `{program} {next}`", words.join(" ").escape_debug())
+/// Returns an argument that the command requires.
+fn value<'a, T: Clone + Send + Sync + 'static>(given: &'a ArgMatches, name: &str) -> &'a T {
+    given.get_one(name).expect("`clap` has checked the required arguments")
 }
 
-/// Returns the folder of the server, and the options with those of the command line.
-fn serve_options<'a, M: StateMachine>(mut options: Options<M>, words: &[&'a str]) -> Result<(&'a str, Options<M>)> {
-    let (mut folder, mut words) = (None, words.iter().copied());
-    while let Some(word) = words.next() {
-        let mut value = || words.next().ok_or_else(|| format!("{word} needs a value"));
-        if let Some(flag) = options.untyped.own.flag(word) {
-            let value = if flag.takes(0) { "" } else { value()? };
-            options.untyped.own.given.insert(word.into(), value.into());
+/// Adds the flags of `serve` to the options.
+fn serve_options<M: StateMachine>(mut options: Options<M>, given: &ArgMatches) -> Result<Options<M>> {
+    // The IDs have the order of the command line, so the last of `--record` and `--record-hidden` counts.
+    for id in given.ids().map(clap::Id::as_str) {
+        let word = || value::<String>(given, id);
+        let own = &mut options.untyped.own;
+        if let Some(flag) = own.flags.iter().find(|flag| flag.words == id) {
+            let value = if flag.takes(0) { given.get_flag(id).then(String::new) } else { Some(word().clone()) };
+            own.given.extend(value.map(|value| (flag.name().into(), value)));
             continue;
         }
-        options = match word {
-            "--autopilot" => options.autopilot(seconds(value()?)?),
-            "--spare" => options.spare(),
-            "--listen" => options.listen(value()?.parse()?),
-            "--record" => options.record(value()?),
-            "--record-hidden" => options.record_hidden(value()?),
-            _ if word.starts_with('-') || folder.is_some() => {
-                return Err(format!("`{}` is no option of `serve`", word.escape_debug()).into());
-            }
-            _ => {
-                folder = Some(word);
-                options
-            }
+        options = match id {
+            "autopilot" => options.autopilot(*value(given, id)),
+            "spare" if given.get_flag(id) => options.spare(),
+            "listen" => options.listen(word().parse()?),
+            "record" => options.record(word()),
+            "record-hidden" => options.record_hidden(word()),
+            _ => options,
         };
     }
-    Ok((folder.ok_or("`serve` needs the folder of a server")?, options))
+    Ok(options)
 }
 
 fn serve(options: UntypedOptions, folder: &Path) -> Result<Handle> {
@@ -289,18 +237,6 @@ fn on_sigterm(_: impl Fn()) -> io::Result<()> {
     Ok(())
 }
 
-fn seconds(word: &str) -> Result<Duration> {
-    let seconds = word.parse().ok().filter(|seconds| *seconds > 0);
-    Ok(Duration::from_secs(
-        seconds.ok_or_else(|| format!("`{}` is not a number of seconds from 1 on", word.escape_debug()))?,
-    ))
-}
-
-fn number(word: &str) -> Result<u64> {
-    let digits = word.strip_prefix('S').unwrap_or(word);
-    Ok(digits.parse().map_err(|_| format!("`{}` is not the number of a server", word.escape_debug()))?)
-}
-
 /// Reads a file, or the standard input for `-`.
 fn read(path: &str) -> Result<String> {
     let text = if path == "-" { io::read_to_string(io::stdin()) } else { sys::read_text(Path::new(path)) };
@@ -322,8 +258,20 @@ mod tests {
 
     #[test]
     fn a_command_with_wrong_arguments_gets_its_usage() {
-        assert_eq!(unknown("locks", &["skip", "data"]), "`skip data` is not a command; try `locks skip FOLDER ENTRY`");
-        assert_eq!(unknown("locks", &["skup"]), "`skup` is not a command; try `locks help`");
+        let options = Options::<crate::machine::tests::Pairs>::default().untyped;
+        let run = |line: &str| carry_out(&options, "locks", &Vec::from_iter(line.split_whitespace()), &|_| ());
+        for (line, advice) in [
+            ("skip data", "locks skip <FOLDER> <ENTRY>"),
+            ("skup", "'skup'"),
+            ("remove data two", "not the number of a server"),
+            ("status data --json --servers", "cannot be used with"),
+        ] {
+            let error = run(line).expect_err(line).to_string();
+            assert!(error.contains(advice), "{line}: {error}");
+        }
+        for line in ["", "help", "-h", "--help", "serve --help", "status --help"] {
+            assert!(run(line).expect(line).contains("locks skip FOLDER ENTRY"), "{line}");
+        }
     }
 
     #[test]
@@ -338,13 +286,18 @@ mod tests {
         assert_eq!([run(&["greet", "a"]), run(&["greet", "a", "2"])], ["a", "a+2"]);
         assert_eq!(run(&["greet"]), "`greet` is not a command; try `x greet NAME [TIMES]`");
         assert!(run(&["help"]).contains("x serve FOLDER --http ADDRESS      serve HTTP\n"), "{}", run(&["help"]));
-        let (folder, read) = serve_options(options(), &["--quiet", "data", "--http", ":80"]).expect("known flags");
-        assert_eq!(
-            (folder, &*read.untyped.own.given["--quiet"], &*read.untyped.own.given["--http"]),
-            ("data", "", ":80")
-        );
-        for wrong in [&["data", "--http"][..], &["data", "--htp", ":80"], &["data", "--autopilot", "0"]] {
-            assert!(serve_options(options(), wrong).is_err(), "{wrong:?}");
+
+        let serve = |line: &str| {
+            let options = options().flag("-n NUMBER", "count").flag("--listen PORT", "replace the library's flag");
+            let parsed = arguments::parse("x", &options.untyped.own, &Vec::from_iter(line.split(' ')))?;
+            serve_options(options, &parsed.expect("a command").1).map(|options| options.untyped)
+        };
+        let read = serve("serve --quiet data --http :1 --http :80 -n -5 --listen 7 --spare").expect("known flags");
+        let given = Vec::from_iter(read.own.given.iter().map(|(name, value)| format!("{name}={value}")));
+        assert_eq!(given, ["--http=:80", "--listen=7", "--quiet=", "-n=-5"]);
+        assert!(serve("serve data").expect("no flags").own.given.is_empty());
+        for wrong in ["serve", "serve data --http", "serve data --htp :80", "serve data --autopilot 0"] {
+            assert!(serve(wrong).is_err(), "{wrong}");
         }
     }
 }

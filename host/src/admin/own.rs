@@ -24,7 +24,7 @@ pub(crate) struct Own {
 }
 
 impl Usage {
-    fn name(&self) -> &str {
+    pub(crate) fn name(&self) -> &str {
         self.words.split(' ').next().unwrap_or_default()
     }
 
