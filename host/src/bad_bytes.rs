@@ -257,11 +257,6 @@ fn receive(load: Load) {
             Parcel::Request(..) => {}
             Parcel::Reply(_, bytes) => drop(encoding::decode::<Reply<Option<String>>>(&bytes, Source::OtherVersion)),
         }),
-        Load::Sealed(_)
-        | Load::Skips(_)
-        | Load::Hashes(_)
-        | Load::EarlierDigests(_)
-        | Load::DigestsWithAnswers(_)
-        | Load::Digests(_) => {}
+        Load::Sealed(_) | Load::Skips(_) | Load::Unused4 | Load::Unused5 | Load::Unused6 | Load::Digests(_) => {}
     }
 }

@@ -72,9 +72,7 @@ const READABLE: &str = "Readable";
 /// The oldest release that must be able to read a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Oldest {
-    /// Release 0.1.2 or an earlier one.
-    WithoutExact,
-    /// Release 0.1.3.
+    /// Release 0.1.3, until the cluster has switched to the named encoding.
     WithExact,
     /// Release 0.1.4 or a later one.
     WithNames,
@@ -84,7 +82,6 @@ impl Oldest {
     /// Returns the encodings that a value may get, in the order in which they are tried.
     pub(crate) const fn encodings(self) -> &'static [Encoding] {
         match self {
-            Self::WithoutExact => &[Encoding::Postcard, Encoding::Cbor],
             Self::WithExact => &[Encoding::Postcard, Encoding::Cbor, Encoding::Exact],
             Self::WithNames => &[Encoding::Named, Encoding::Cbor, Encoding::Postcard],
         }

@@ -5,6 +5,7 @@ pub(crate) mod keys;
 pub(crate) mod link;
 pub(crate) mod links;
 pub(crate) mod listener;
+pub(crate) mod release;
 pub(crate) mod request;
 pub(crate) mod sealed;
 #[cfg(feature = "rustls")]

@@ -12,6 +12,7 @@ use crate::net::keys::Identity;
 use crate::net::link::{About, Load};
 use crate::net::links::Links;
 use crate::net::listener::{Client, Receiver};
+use crate::net::release::Release;
 use crate::net::request::{Parcel, Reply};
 use crate::raft::Raft;
 use crate::raft::handle::Handle;
@@ -36,10 +37,17 @@ pub(crate) struct Reception {
     pub(crate) is_spare: bool,
 }
 
+impl Reception {
+    fn refuses(&self, server: NodeId) -> bool {
+        self.links.upgrade().is_some_and(|links| links.refused().contains(&server))
+    }
+}
+
 impl Receiver for Reception {
     fn take(&self, from: NodeId, load: Load) -> io::Result<()> {
         let pass = |input| self.inputs.send(input).map_err(|_| io::Error::from(ErrorKind::BrokenPipe));
         match load {
+            _ if self.refuses(from) => Err(ErrorKind::Unsupported.into()),
             Load::Message(message) | Load::Chunk(message, _) if self.identity.is_removed(from) => {
                 pass(Input::Removed(message))
             }
@@ -50,7 +58,7 @@ impl Receiver for Reception {
             }
             Load::Parcels(_) | Load::Skips(_) | Load::Digests(_) if self.identity.is_removed(from) => Ok(()),
             Load::Skips(fates) => pass(Input::Skips(fates)),
-            Load::Hashes(_) | Load::EarlierDigests(_) | Load::DigestsWithAnswers(_) => Ok(()),
+            Load::Unused4 | Load::Unused5 | Load::Unused6 => Ok(()),
             Load::Digests(digests) => pass(Input::Digests(from, digests)),
             Load::Parcels(parcels) => {
                 let unreadable =
@@ -69,6 +77,13 @@ impl Receiver for Reception {
                 pass(Input::Parcels(from, requests, replies))
             }
         }
+    }
+
+    fn admits(&self, server: NodeId, told: Option<Release>) -> bool {
+        if let Some(links) = self.links.upgrade() {
+            links.check_release(server, told);
+        }
+        !self.refuses(server)
     }
 
     fn about(&self) -> About {

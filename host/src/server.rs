@@ -272,7 +272,7 @@ impl Server {
         let state = parts.state.ok().flatten().unwrap_or_else(service.new_state);
         let ((sender, queue), (applier, jobs)) = (channel::bounded(INPUTS_MAX), channel::unbounded());
         let awaiting_apply = Arc::new(AwaitingApply::new());
-        let replies = Arc::new(Replies::new(service, Arc::clone(&links), Arc::clone(&shared)));
+        let replies = Arc::new(Replies::new(service, Arc::clone(&links)));
         shared.note(&*state, node.applied_index());
         let (folder, progress) = (storage.folder(), storage.progress());
         let lost_data = lost_data::read(folder)?;
@@ -693,7 +693,7 @@ impl Server {
             Input::Metrics(answer) => _ = answer.send(Ok(self.timings.text(&self.status()))),
             Input::Snapshot(answer, until) => self.want_snapshot(answer, until),
             Input::Rebuild(call) => self.want_rebuild(call),
-            Input::Save(save) => self.apply(Job::Save(Saving::new(self.oldest_possible_release(), save))),
+            Input::Save(save) => self.apply(Job::Save(Saving::new(save))),
             Input::SaveAgain(saving) => self.apply(Job::Save(saving)),
             Input::ExportLog(answer) => self.export_log(answer),
             Input::Status(answer) => _ = answer.send(Ok(self.status())),

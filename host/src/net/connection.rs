@@ -18,6 +18,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::net::keys::Identity;
+use crate::net::release::Release;
 use crate::sys::{Locked, Stream, system};
 
 /// The length of the longest command, in bytes. The server refuses longer ones, because it could not replicate them.
@@ -39,7 +40,7 @@ pub enum Hello {
     Peer,
     /// The connection is from a client, and carries its requests and their answers.
     Client,
-    /// The connection is from another server, and carries requests and answers of its clients.
+    /// The connection is from another server, which checks that this server answers at a new address.
     Server,
     /// The connection is from an operator with the key of a server, and carries requests and their answers.
     Operator,
@@ -52,13 +53,13 @@ pub(crate) enum Purpose {
     Client,
     Server,
     Operator,
-    /// The connection is a [link](super::link) from another server. Earlier releases close it.
+    /// The connection is a [link](super::link) from another server. The [`Release`] of that server follows, since 0.1.7.
     Link,
 }
 
-/// This byte follows an old purpose if the sender has tried a link first. That also fails if the other side is just restarting.
-/// Earlier releases ignore the byte. Later ones close the connection, so that the sender tries a link again.
-pub(super) const PREFERS_LINK: u8 = 1;
+/// A server with 0.1.6 sends this byte after a purpose if its link was closed, for example by a restart. It then takes the other
+/// side for an old release, and sends no skips. Closing this connection makes it try a link again.
+const PREFERS_LINK: u8 = 1;
 
 /// An encrypted connection to another process.
 #[derive(Debug)]
@@ -138,19 +139,17 @@ impl Connection {
         Ok(connection)
     }
 
-    /// Accepts a connection, and waits for its first frame.
-    pub(crate) fn accept(stream: Arc<dyn Stream>, identity: &Identity) -> io::Result<(Self, Purpose)> {
+    /// Accepts a connection, and waits for its first frame. Also returns the release of the other side, if that frame tells it.
+    pub(crate) fn accept(stream: Arc<dyn Stream>, identity: &Identity) -> io::Result<(Self, Purpose, Option<Release>)> {
         stream.set_timeout(IDLE_MAX)?;
         let (way, other) = Way::accept(Arc::clone(&stream), identity)?;
         let connection = Self { way, stream, other };
-        match connection.receive_with(|frame| {
-            postcard::take_from_bytes(frame)
-                .map(|(purpose, rest)| (purpose, rest.first().copied()))
-                .map_err(io::Error::other)
-        })? {
-            (_, Some(PREFERS_LINK)) => Err(io::Error::other("the other side takes this server for an earlier release")),
-            (purpose, _) => Ok((connection, purpose)),
-        }
+        let (purpose, release) =
+            connection.receive_with(|frame| match postcard::take_from_bytes(frame).map_err(io::Error::other)? {
+                (_, [PREFERS_LINK]) => Err(io::Error::other("the other side takes this server for an earlier release")),
+                (purpose, rest) => Ok((purpose, decode(rest).ok())),
+            })?;
+        Ok((connection, purpose, release))
     }
 
     /// Sends an [encoded](encode) value as a frame.

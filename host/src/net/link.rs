@@ -10,8 +10,9 @@ use std::time::Duration;
 use raftarium_core::{Instant, LogIndex, Message, NodeId};
 use serde::{Deserialize, Serialize};
 
-use super::connection::{Connection, PREFERS_LINK, Purpose, connect, decode, encode};
+use super::connection::{Connection, Purpose, connect, decode, encode};
 use super::keys::Identity;
+use super::release::{Release, TooOld};
 use super::request::Parcel;
 use super::sealed::SealedMembership;
 use crate::address::Address;
@@ -33,9 +34,6 @@ const OFFERS_FOR: Duration = Duration::from_millis(10);
 pub(super) const PART: usize = 16 << 10;
 /// The longest load, in bytes.
 const LOAD_MAX: usize = 1 << 30;
-/// A connection to an earlier release has no receipts, so it is replaced after this time. The first one is replaced after
-/// [`SILENCE_MAX`], because a server that is just restarting looks like an earlier release.
-const OLD_MAX: Duration = Duration::from_secs(10);
 
 /// The kinds of frames.
 const MORE_FOLLOWS: u8 = 0xff;
@@ -49,12 +47,10 @@ pub(crate) enum Load {
     Sealed(Vec<SealedMembership>),
     /// The entries that any server has skipped, with their fate on the sender.
     Skips(Vec<(LogIndex, Fate)>),
-    /// The hashes of release 0.1.2. They have another meaning of "equal", so they are ignored.
-    Hashes(Vec<(LogIndex, u64)>),
-    /// The hashes of release 0.1.3, which are ignored for the same reason.
-    EarlierDigests(Digests),
-    /// The hashes of releases 0.1.4 and 0.1.5, which are ignored because they include the answers that sessions keep.
-    DigestsWithAnswers(Digests),
+    /// No accepted release sends these three kinds. They keep the numbers of the later kinds.
+    Unused4,
+    Unused5,
+    Unused6,
     Digests(Digests),
     /// The first or the last chunk of a snapshot, with the terms of the entries in that snapshot. As one load, they can't be
     /// lost apart.
@@ -76,7 +72,7 @@ pub(crate) enum Fate {
     Applied,
 }
 
-/// The facts that a server tells the others. New fields come last.
+/// The facts that a server tells the others. They travel by position, so new fields come last, and unused fields stay.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct About {
     /// The version of its program.
@@ -86,8 +82,8 @@ pub(crate) struct About {
     pub(crate) wall: Instant,
     /// Whether the autopilot may give it a vote.
     pub(crate) is_spare: bool,
-    /// False for release 0.1.2, which also lacks all further fields.
-    pub(crate) is_at_least_0_1_3: bool,
+    /// Always true, because 0.1.6 reads it.
+    pub(crate) unused_flag: bool,
     /// Whether others may rebuild their state from it.
     pub(crate) is_healthy: bool,
     /// The last entry that the running program has applied.
@@ -100,31 +96,19 @@ pub(crate) struct About {
     pub(crate) skip_request: LogIndex,
     /// Whether it applies nothing before it gets a snapshot.
     pub(crate) needs_snapshot: bool,
-    /// Whether its release knows the named encoding.
-    pub(crate) is_at_least_0_1_4: bool,
-    /// Whether its release checks its state before a switch.
-    pub(crate) is_at_least_0_1_5: bool,
-    /// The check of release 0.1.5, whose hash has another meaning. Later releases always send [`Check::Running`], so that a leader
-    /// with 0.1.5 waits. Any other value would make it report a difference, or ask for one check after another.
-    pub(crate) earlier_check: Check,
-    /// Whether its release has the hash without the kept answers.
+    /// Always true, because 0.1.6 reads them.
+    pub(crate) unused_flags: [bool; 2],
+    pub(crate) unused_check: Check,
+    /// It identifies 0.1.6, which tells no number. Only [`receipt`] reads it.
     pub(crate) is_at_least_0_1_6: bool,
-    /// The check of release 0.1.6, whose hash lacks the order of most sequences. It is always [`Check::Running`], too.
+    /// The check of release 0.1.6, whose hash lacks the order of most sequences. Later releases always send [`Check::Running`], so
+    /// that a leader with 0.1.6 waits. Any other value would make it report a difference, or ask for one check after another.
     pub(crate) check_of_0_1_6: Check,
     pub(crate) release: Release,
+    /// Only servers with the same release compare their checks, so a later release may hash the state in another way.
     pub(crate) check: Check,
     /// The first member that is known to have lost data.
     pub(crate) lost_data: Option<NodeId>,
-}
-
-/// The number of a release of Raftarium, as far as other servers must know it. It is 0 for all releases up to 0.1.6.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Release(u32);
-
-impl Release {
-    /// The hash of its check has the [order](crate::encoding::order) of all sequences that have one, and it reads [`Load::Chunk`].
-    pub(crate) const V0_1_7: Self = Self(7);
-    pub(crate) const OWN: Self = Self::V0_1_7;
 }
 
 /// A server's last check before a switch. `at` is the mark at which the check began.
@@ -145,23 +129,20 @@ pub(crate) enum Check {
 
 /// Reads a receipt. That of an earlier program lacks the last fields, each of which reads one zero byte.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    decode(&[frame, &[0; size_of::<About>()]].concat())
+    let (received, mut about): (u64, About) = decode(&[frame, &[0; size_of::<About>()]].concat())?;
+    if about.is_at_least_0_1_6 {
+        about.release = about.release.max(Release::V0_1_6);
+    }
+    Ok((received, about))
 }
 
 /// The sender's end.
 pub(super) struct Link {
     connection: Connection,
-    /// Whether the other side is an earlier release, which knows neither parts nor receipts.
-    pub(super) is_old: bool,
-    /// Whether the previous link has found an earlier release, too.
-    pub(super) was_old: bool,
-    /// Whether the other side can read [`Load::Digests`].
-    knows_digests: bool,
-    /// Whether the other side can read [`Load::Chunk`].
-    knows_terms: bool,
+    /// The release of the other side.
+    release: Release,
     sent: u64,
     received: u64,
-    opened: Clock,
     looked: Clock,
     /// Since when the sender has waited for a receipt.
     waits: Clock,
@@ -170,29 +151,22 @@ pub(super) struct Link {
 }
 
 impl Link {
-    /// Opens a link. `old` is the purpose that earlier releases know.
-    pub(super) fn open(address: &Address, to: NodeId, identity: &Identity, old: Purpose) -> io::Result<Self> {
-        let connection = Connection::open_for(connect(address)?, to, identity, &Purpose::Link)?;
-        let open_old = || Connection::open_for(connect(address)?, to, identity, &(old, PREFERS_LINK));
-        let (connection, about) = match connection.receive_with(receipt) {
-            Ok((_, about)) => (connection, Some(about)),
-            Err(error) if matches!(error.kind(), ErrorKind::UnexpectedEof) => (open_old()?, None),
-            Err(error) => return Err(error),
-        };
-        let now = Clock::start();
-        Ok(Self {
-            connection,
-            is_old: about.is_none(),
-            was_old: false,
-            knows_digests: about.is_some_and(|about| about.is_at_least_0_1_6),
-            knows_terms: about.is_some_and(|about| about.release >= Release::V0_1_7),
-            sent: 0,
-            received: 0,
-            opened: now,
-            looked: now,
-            waits: now,
-            about,
-        })
+    /// Opens a link. Fails with [`TooOld`] if the release of the other side is refused.
+    pub(super) fn open(address: &Address, to: NodeId, identity: &Identity) -> io::Result<Self> {
+        // Releases before 0.1.2 close each link without a receipt. A server that is just stopping does the same, but only once.
+        for _ in 0..2 {
+            let connection = Connection::open_for(connect(address)?, to, identity, &(Purpose::Link, Release::OWN))?;
+            let about = match connection.receive_with(receipt) {
+                Ok((_, about)) if about.release >= Release::OLDEST => about,
+                Ok(_) => break,
+                Err(error) if error.kind() == ErrorKind::UnexpectedEof => continue,
+                Err(error) => return Err(error),
+            };
+
+            let (release, now) = (about.release, Clock::start());
+            return Ok(Self { connection, release, sent: 0, received: 0, looked: now, waits: now, about: Some(about) });
+        }
+        Err(io::Error::other(TooOld(to)))
     }
 
     /// Returns the number of bytes that are on their way.
@@ -201,22 +175,8 @@ impl Link {
     }
 
     pub(super) fn send(&mut self, load: &Load) -> io::Result<()> {
-        if self.is_unknown(load) {
-            return if let Load::Chunk(message, _) = load {
-                self.send(&Load::Message(message.clone()))
-            } else {
-                Ok(())
-            };
-        }
-        if self.is_old {
-            self.look()?;
-            let frame = match load {
-                Load::Message(message) => encode(message),
-                Load::Parcels(parcels) => encode(parcels),
-                _ => return Ok(()),
-            };
-            // The other side can't read a longer frame.
-            return frame.map_or(Ok(()), |frame| self.connection.send(&frame));
+        if let Some(bare) = self.without_terms(load) {
+            return self.send(&bare);
         }
         let bytes = postcard::to_allocvec(load).map_err(io::Error::other)?;
         if bytes.len() <= PART {
@@ -227,13 +187,17 @@ impl Link {
         self.send_frame(&bytes[..1])
     }
 
-    const fn is_unknown(&self, load: &Load) -> bool {
-        matches!(load, Load::Digests(_)) && !self.knows_digests || matches!(load, Load::Chunk(..)) && !self.knows_terms
+    /// Returns the message of a chunk, if the other side can't read the terms that come with it.
+    fn without_terms(&self, load: &Load) -> Option<Load> {
+        match load {
+            Load::Chunk(message, _) if self.release < Release::V0_1_7 => Some(Load::Message(message.clone())),
+            _ => None,
+        }
     }
 
     /// Sends a short load without waiting, like [`Connection::offer`].
     pub(super) fn offer(&mut self, load: &Load) -> io::Result<Option<bool>> {
-        if self.is_old || self.is_unknown(load) || self.looked.elapsed() > OFFERS_FOR {
+        if self.without_terms(load).is_some() || self.looked.elapsed() > OFFERS_FOR {
             return Ok(None);
         }
         let frame = postcard::to_allocvec(load).map_err(io::Error::other)?;
@@ -244,7 +208,7 @@ impl Link {
     /// Asks for the receipt of the last frames, or for a sign of life.
     pub(super) fn idle(&mut self) -> io::Result<()> {
         self.look()?;
-        let asks = self.in_flight() > 0 || !self.is_old && self.waits.elapsed() > IDLE_ASKS_AFTER;
+        let asks = self.in_flight() > 0 || self.waits.elapsed() > IDLE_ASKS_AFTER;
         if asks { self.send_frame(&[ASKS_FOR_RECEIPT]) } else { Ok(()) }
     }
 
@@ -271,9 +235,7 @@ impl Link {
             (self.received, self.about, self.waits) = (received, Some(about), Clock::start());
         }
         self.looked = Clock::start();
-        let old_max = if self.was_old { OLD_MAX } else { SILENCE_MAX };
-        if self.in_flight() > 0 && self.waits.elapsed() > SILENCE_MAX || self.is_old && self.opened.elapsed() > old_max
-        {
+        if self.in_flight() > 0 && self.waits.elapsed() > SILENCE_MAX {
             return Err(io::Error::new(ErrorKind::TimedOut, "the connection is silent"));
         }
         Ok(())
@@ -323,25 +285,4 @@ impl Parts {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::server::shared::Shared;
-
-    /// The fields of [`About`] in release 0.1.6.
-    type Earlier = ((u32, bool, Instant, [bool; 3], [LogIndex; 4], [bool; 3]), Check, bool, Check);
-
-    #[test]
-    fn no_check_passes_between_this_release_and_0_1_6() {
-        let passed = Check::Passed { at: LogIndex(7), hash: 1 };
-        let frame = encode(&(0_u64, About { check: passed, ..Shared::default().about(false) })).expect("it is short");
-        let own = receipt(&frame).expect("a receipt").1;
-        assert_eq!((own.release, own.check), (Release::OWN, passed));
-
-        let (_, (start, _, has_digests, check)): (u64, Earlier) = decode(&frame).expect("0.1.6 reads it");
-        assert_eq!((has_digests, check), (true, Check::Running));
-
-        let frame = encode(&(0_u64, (start, Check::Running, true, passed))).expect("it is short");
-        let earlier = receipt(&frame).expect("a receipt").1;
-        assert!(earlier.is_at_least_0_1_6 && earlier.release < Release::V0_1_7 && earlier.check == Check::None);
-    }
-}
+pub(crate) mod tests;

@@ -10,9 +10,10 @@ use std::time::Duration;
 
 use raftarium_core::{AppendRequest, Body, EntryId, LogIndex, Message, NodeId, Payload};
 
-use super::connection::{Connection, Hello, IDLE_MAX, Purpose};
+use super::connection::{Connection, Hello, IDLE_MAX};
 use super::keys::Identity;
 use super::link::{About, Digests, Fate, Link, Load, PART, RECEIPT_AFTER};
+use super::release::{Refusals, Release, TooOld};
 use super::request::Parcel;
 use super::sealed::{self, SealedMembership};
 use crate::address::{Address, Addresses};
@@ -31,7 +32,8 @@ const PARCELS_MAX: u64 = 256 << 10;
 const DIRECT_MAX: u64 = 4 << 10;
 /// The shortest time between two urgent heartbeats.
 const BEAT: Duration = Duration::from_millis(20);
-/// The time between two attempts to bring sealed memberships to a server, or to find it at a new address.
+/// The time between two attempts to bring sealed memberships to a server, to find it at a new address, or to see
+/// whether a refused server has been upgraded.
 const ATTEMPT: Duration = Duration::from_millis(500);
 
 /// Each lane to a server has its own link.
@@ -91,6 +93,7 @@ struct Common {
     identity: Identity,
     /// The last facts about each server, and their age.
     abouts: Mutex<BTreeMap<NodeId, (About, Clock)>>,
+    refusals: Refusals,
     memberships: Mutex<Vec<SealedMembership>>,
     skips: Mutex<Vec<(LogIndex, Fate)>>,
     /// Grows with each change of the sealed memberships or the skips.
@@ -99,11 +102,27 @@ struct Common {
     sought: Mutex<Option<(NodeId, Address, Clock, bool)>>,
 }
 
+impl Common {
+    /// Opens a link, and notes whether the release of the other side is refused.
+    fn open_link(&self, address: &Address, to: NodeId) -> io::Result<Link> {
+        let link = Link::open(address, to, &self.identity);
+        match &link {
+            Ok(_) => self.refusals.remove(to),
+            Err(error) if TooOld::is_in(error) => {
+                self.abouts.locked().remove(&to);
+                self.refusals.add(self.identity.id(), to);
+            }
+            Err(_) => {}
+        }
+        link
+    }
+}
+
 impl Links {
     pub(crate) fn new(identity: Identity, addresses: Addresses) -> Self {
         addresses.iter().for_each(|(id, address)| identity.learn(*id, address.clone().into()));
-        let (abouts, memberships, skips, edition, sought) = Default::default();
-        let common = Arc::new(Common { identity, abouts, memberships, skips, edition, sought });
+        let (abouts, refusals, memberships, skips, edition, sought) = Default::default();
+        let common = Arc::new(Common { identity, abouts, refusals, memberships, skips, edition, sought });
         Self { common, routes: Routes { addresses, queues: BTreeMap::new() }.into(), terms: Mutex::default() }
     }
 
@@ -124,6 +143,26 @@ impl Links {
     pub(crate) fn about(&self, server: NodeId, age_max: Duration) -> Option<About> {
         let (about, age) = self.common.abouts.locked().get(&server).map(|(about, since)| (*about, since.elapsed()))?;
         (age <= age_max).then(|| About { wall: about.wall + age, ..about })
+    }
+
+    /// Finds out whether the release of a server that has just connected is refused. `told` is the release that it has named.
+    ///
+    /// If the server has named no release and can't be reached, its loads pass, because they may bring its new address. It gets no
+    /// answer before a link to it has shown its release.
+    pub(crate) fn check_release(&self, server: NodeId, told: Option<Release>) {
+        if told.is_some_and(|release| release >= Release::OLDEST) {
+            return self.common.refusals.remove(server);
+        }
+
+        let address = self.routes.locked().addresses.get(&server).cloned();
+        if let Some(address) = address {
+            _ = self.common.open_link(&address, server);
+        }
+    }
+
+    /// Returns the servers whose release is too old, and that have recently been running.
+    pub(crate) fn refused(&self) -> Vec<NodeId> {
+        self.common.refusals.current()
     }
 
     /// Whether the link for the messages to a server has failed, as it does when the server stops.
@@ -232,7 +271,6 @@ impl Links {
                 common,
                 backlog: Arc::clone(&backlog),
                 link: None,
-                was_old: false,
                 edition: 0,
                 posted: None,
             };
@@ -276,8 +314,6 @@ struct Writer {
     common: Arc<Common>,
     backlog: Arc<Backlog>,
     link: Option<Link>,
-    /// Whether the last attempt to open a link has found an earlier release.
-    was_old: bool,
     /// The edition of the sealed memberships and skips that the link has carried.
     edition: u64,
     /// The time of the last sealed memberships without a link.
@@ -305,12 +341,16 @@ impl Writer {
                     }
                 }
                 Err(error) => {
-                    if !failures.contains(&error.kind()) {
-                        failures.push(error.kind());
-                        tracing::warn!("{id} cannot reach {to} at {}: {error}", self.address);
+                    if TooOld::is_in(&error) {
+                        system().sleep(ATTEMPT);
+                    } else {
+                        if !failures.contains(&error.kind()) {
+                            failures.push(error.kind());
+                            tracing::warn!("{id} cannot reach {to} at {}: {error}", self.address);
+                        }
+                        self.post_sealed();
+                        system().sleep(Duration::from_millis(20));
                     }
-                    self.post_sealed();
-                    system().sleep(Duration::from_millis(20));
                     // Loads that arrived in the meantime are old.
                     bytes += std::iter::from_fn(|| loads.try_recv().ok()).map(|(_, bytes)| bytes).sum::<u64>();
                 }
@@ -356,11 +396,7 @@ impl Writer {
             Some(link) => link,
             None => {
                 self.edition = 0;
-                let old = if self.lane == Lane::Parcels { Purpose::Server } else { Purpose::Peer };
-                let was_old = std::mem::take(&mut self.was_old);
-                let mut link = Link::open(&self.address, self.to, &self.common.identity, old)?;
-                (link.was_old, self.was_old) = (was_old, link.is_old);
-                link
+                self.common.open_link(&self.address, self.to)?
             }
         };
         // The answer to this load may need the facts of the first receipt.

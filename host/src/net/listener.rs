@@ -19,6 +19,7 @@ use serde::de::DeserializeOwned;
 use super::connection::{Connection, IDLE_MAX, Purpose, encode};
 use super::keys::{CLIENT, Identity};
 use super::link::{self, About, Load};
+use super::release::Release;
 use super::sealed;
 use crate::address::Address;
 use crate::clock::Clock;
@@ -63,6 +64,8 @@ pub(crate) fn bind(address: &Address) -> io::Result<Vec<Box<dyn Listener>>> {
 pub(crate) trait Receiver: Send + Sync + 'static {
     /// Takes the load of a server. Sealed memberships can come from anybody. An error ends the connection.
     fn take(&self, from: NodeId, load: Load) -> io::Result<()>;
+    /// Whether a server that has just connected may send loads. `told` is the release that it has named.
+    fn admits(&self, server: NodeId, told: Option<Release>) -> bool;
     /// Returns the facts for other servers.
     fn about(&self) -> About;
     /// Carries out the next order of an operator.
@@ -227,7 +230,7 @@ fn serve(accepted: &Accepted, shared: &Shared) -> io::Result<()> {
     if let Some(memberships) = sealed::collect(stream)? {
         return receiver.take(CLIENT, Load::Sealed(memberships));
     }
-    let (connection, purpose) = Connection::accept(Arc::clone(stream), identity).inspect_err(|error| {
+    let (connection, purpose, release) = Connection::accept(Arc::clone(stream), identity).inspect_err(|error| {
         // Anybody can send something else than a greeting, so that would only fill the log.
         if refusal(error).is_some_and(|why| *why != Refusal::Malformed) {
             tracing::warn!("{}: a connection was refused: {error}", identity.id());
@@ -245,6 +248,7 @@ fn serve(accepted: &Accepted, shared: &Shared) -> io::Result<()> {
     let repeat = |step: &dyn Fn() -> io::Result<()>| loop {
         step()?;
     };
+    let ignore = || connection.receive_with(|_| Ok(()));
     let served = match purpose {
         Purpose::Client => {
             if shared.admit(accepted) {
@@ -257,9 +261,11 @@ fn serve(accepted: &Accepted, shared: &Shared) -> io::Result<()> {
             tracing::warn!("{}: a client's key is not valid for messages between servers", identity.id());
             Ok(())
         }
+        // If the connection were closed, the refused server would open the next one at once, and fill its own log.
+        Purpose::Link | Purpose::Peer if !receiver.admits(other, release) => repeat(&ignore),
         Purpose::Link => link::receive(&connection, || receiver.about(), take),
         Purpose::Peer => repeat(&|| take(Load::Message(connection.receive()?))),
-        Purpose::Server => repeat(&|| take(Load::Parcels(connection.receive()?))),
+        Purpose::Server => repeat(&ignore),
         Purpose::Operator => repeat(&|| receiver.obey(&connection)),
     };
     served.inspect_err(|error| report(identity, other, error))

@@ -1,7 +1,7 @@
 //! Requests between servers. The leader answers most of them.
 //!
-//! Servers of different versions work together, so new variants come last. Replies travel in the named encoding, so
-//! their variants also keep their names.
+//! Servers of different releases work together, so new variants come last, and unused variants keep their positions. Most
+//! replies travel in the named encoding, so their variants also keep their names.
 
 use bytes::Bytes;
 use raftarium_core::{LogIndex, NodeId};
@@ -62,16 +62,14 @@ pub(crate) enum Reply<A = AnyAnswer> {
     Applied(Result<Applied<A>, Error>),
     /// The members are as wanted. These are the voters.
     Voters(Vec<NodeId>),
-    /// The hash of release 0.1.2, which has another meaning of "equal". `None` if there is no hash.
+    /// The server has no hash. The value is always `None`.
     Hash(Option<(LogIndex, u64)>),
     /// The server cannot answer now, or cannot tell the outcome. Ask again, here or elsewhere.
     Again(String),
     /// The request has failed, and will never take effect.
     Refused(String),
-    /// The hash of release 0.1.3, which has another meaning of "equal".
-    EarlierDigest(LogIndex, u64),
-    /// The hash of releases 0.1.4 and 0.1.5, which includes the answers that sessions keep.
-    Digest(LogIndex, u64),
+    Unused5,
+    Unused6,
     /// The reply can't travel to this program, for this reason. If it has the answer to a command, then the asker's own state
     /// machine has that answer, too.
     Unreadable(String),
@@ -94,8 +92,8 @@ impl<A> Reply<A> {
             Self::Hash(hash) => Reply::Hash(hash),
             Self::Again(why) => Reply::Again(why),
             Self::Refused(why) => Reply::Refused(why),
-            Self::EarlierDigest(index, hash) => Reply::EarlierDigest(index, hash),
-            Self::Digest(index, hash) => Reply::Digest(index, hash),
+            Self::Unused5 => Reply::Unused5,
+            Self::Unused6 => Reply::Unused6,
             Self::Unreadable(why) => Reply::Unreadable(why),
             Self::DigestWithoutAnswers(index, hash) => Reply::DigestWithoutAnswers(index, hash),
             Self::OrderedDigest(index, hash) => Reply::OrderedDigest(index, hash),

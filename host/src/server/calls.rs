@@ -140,8 +140,8 @@ pub(crate) fn applied(reply: Reply) -> Result<Applied, Error> {
         Reply::Refused(why) => Err(Error::Refused(why.into())),
         Reply::Voters(_)
         | Reply::Hash(_)
-        | Reply::EarlierDigest(..)
-        | Reply::Digest(..)
+        | Reply::Unused5
+        | Reply::Unused6
         | Reply::DigestWithoutAnswers(..)
         | Reply::OrderedDigest(..)
         | Reply::Again(_)
@@ -293,10 +293,7 @@ impl Server {
         let request = call.request.clone();
         if server != own {
             call.failure = "".into();
-            return match self.for_release_of(server, request) {
-                Ok(request) => self.calls.outgoing.push((server, Parcel::Request(id, request))),
-                Err(why) => self.replied(id, Reply::Refused(why)),
-            };
+            return self.calls.outgoing.push((server, Parcel::Request(id, request)));
         }
         call.failure = "this server has taken the request, but a majority or its state machine is not done".into();
         if let Some(reply) = self.serve(now, request, Origin::Here(id)) {

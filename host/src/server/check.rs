@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use super::applier::Applier;
 use super::saving::Saving;
-use crate::encoding::Oldest;
 use crate::error::catch_panic;
 use crate::net::link::Check;
 use crate::sys::Locked;
@@ -47,6 +46,6 @@ impl Applier {
             own.check = hash.as_ref().map_or(Check::Failed { at }, |&hash| Check::Passed { at, hash });
             own.failure = hash.err();
         };
-        self.save(Saving::new(Oldest::WithNames, Box::new(finish)));
+        self.save(Saving::with_names(Box::new(finish)));
     }
 }

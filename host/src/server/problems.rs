@@ -14,6 +14,7 @@ use raftarium_core::{Event, Instant, NodeId, Progress, Term};
 use super::Server;
 use super::condition::Condition;
 use super::stall::Stall;
+use crate::net::release::TooOld;
 use crate::state::frozen::unreadable;
 use crate::status::{Problem, ProblemKind};
 use crate::sys::Locked;
@@ -130,7 +131,9 @@ impl Server {
             self.snapshots_problem(),
             self.disk_problem(now),
         ];
-        let mut problems = Vec::from_iter(own.into_iter().flatten());
+        // A refusal comes early, because it can be the reason for which there is no leader.
+        let mut problems = self.release_problems();
+        problems.extend(own.into_iter().flatten());
         problems.extend(self.node.followers().iter().filter_map(|progress| self.replication_problem(progress, now)));
         for member in self.node.membership().all() {
             problems.extend(self.loss_problem(member));
@@ -146,6 +149,11 @@ impl Server {
 
     fn own_problem(&self, kind: ProblemKind, text: String) -> Problem {
         Problem::new(kind, self.node.id(), text)
+    }
+
+    fn release_problems(&self) -> Vec<Problem> {
+        let refused = self.links.refused().into_iter().filter(|id| !self.links.identity().is_removed(*id));
+        refused.map(|id| Problem::new(ProblemKind::Upgrade, id, TooOld(id).to_string())).collect()
     }
 
     fn leader_problem(&self) -> Option<Problem> {
@@ -264,7 +272,9 @@ impl Server {
 
         let silence = self.silence(progress, now);
         if silence >= self.silence_max() {
-            let remedy = if self.links.about(id, Duration::MAX).is_some_and(|about| about.is_halted) {
+            let remedy = if self.links.refused().contains(&id) {
+                "Upgrade it, because the leader refuses its release"
+            } else if self.links.about(id, Duration::MAX).is_some_and(|about| about.is_halted) {
                 "It had halted before, and its log gives the reason and the remedy"
             } else {
                 "Start it, or repair the network. If it is lost for good, run `replace`"

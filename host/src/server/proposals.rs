@@ -6,11 +6,10 @@ use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request};
 use raftarium_core::{Instant, NodeId, ProposeError};
 
-use super::service::DecodedCommand;
 use super::{Origin, Server};
 use crate::clock::TOLERANCE;
 use crate::encoding::{Encoding, Oldest, Source};
-use crate::net::request::{Reply, Request as ServerRequest};
+use crate::net::request::Reply;
 use crate::state::control::{self, Control};
 use crate::sys::Locked;
 
@@ -70,15 +69,6 @@ impl Server {
             // The switch may be in a snapshot that the state machine hasn't read.
             return Err(Reply::Again("the leader doesn't know yet which encoding is in force".into()));
         }
-        if appends_names
-            && encoding != Encoding::Named
-            && let Some(id) = self.find_met(|about| !about.is_at_least_0_1_5)
-        {
-            // Its next snapshot would have the named encoding, and so another value.
-            return Err(Reply::Again(format!(
-                "{id} runs an earlier release of Raftarium, which would change this value"
-            )));
-        }
         if appends_names && matches!(from, Origin::Here(_)) {
             return Ok(command);
         }
@@ -90,8 +80,13 @@ impl Server {
         let value = (self.service.decode_command)(&command, source)
             .map_err(|why| Reply::Refused(self.cannot_read(&why, source)))?;
         if !appends_names {
-            let fits = self.oldest_release().encodings().contains(&encoding);
-            return if fits { Ok(command) } else { self.for_earlier_release(&*value).map_err(Reply::Refused) };
+            // The release that has written the data can return until the switch.
+            if Oldest::WithExact.encodings().contains(&encoding) {
+                return Ok(command);
+            }
+            return value.encode(Oldest::WithExact).map_err(|why| {
+                Reply::Refused(format!("the command can't be stored before the cluster has converted its data: {why}"))
+            });
         }
 
         // A sender that has missed the switch still writes by position, although the value may fit into a safer encoding.
@@ -102,30 +97,6 @@ impl Server {
             ));
         }
         Ok(command)
-    }
-
-    /// Encodes a command again, for a cluster that hasn't switched to the named encoding.
-    fn for_earlier_release(&self, command: &dyn DecodedCommand) -> Result<Bytes, String> {
-        command.encode(self.oldest_release()).map_err(|why| {
-            format!("the command can't be stored before all members run this release of Raftarium: {why}")
-        })
-    }
-
-    /// Returns a request in a form that the release of this server can read.
-    pub(super) fn for_release_of(&self, server: NodeId, request: ServerRequest) -> Result<ServerRequest, String> {
-        let knows_names = || self.links.about(server, FRESH).is_some_and(|about| about.is_at_least_0_1_4);
-        let ServerRequest::Propose(envelope) = &request else { return Ok(request) };
-        if self.shared.uses_names() || knows_names() {
-            return Ok(request);
-        }
-
-        let mut envelope = Envelope::decode(envelope.clone()).map_err(|error| error.to_string())?;
-        if let Request::Command { session, command, .. } = &mut envelope.request
-            && *session != control::SESSION
-        {
-            *command = self.for_earlier_release(&*(self.service.decode_command)(command, Source::SameVersion)?)?;
-        }
-        Ok(ServerRequest::Propose(envelope.encode()))
     }
 
     /// Appends an entry of the library, if this server leads.
@@ -141,7 +112,7 @@ impl Server {
         self.node.config().settings().election_timeout_min.max(FRESH)
     }
 
-    /// Returns the version of a server's program. Earlier releases don't tell it.
+    /// Returns the version of a server's program, if that server has recently answered.
     pub(super) fn version_of(&self, id: NodeId) -> Option<u32> {
         if id == self.node.id() {
             Some(self.service.version)

@@ -11,7 +11,6 @@ use super::Server;
 use super::condition::{Condition, Event};
 use crate::call::Answer;
 use crate::error::Error;
-use crate::net::link::About;
 use crate::storage::DIFFERS;
 
 /// A call is refused if an obstacle has lasted for this time, plus that of two elections. A handover or a comparison can remove it.
@@ -58,11 +57,6 @@ impl Server {
         self.advance_rebuild(self.clock.now());
     }
 
-    /// Whether another server can give its state to this one. Release 0.1.2 doesn't tell of disputes.
-    pub(super) fn is_source(&self, about: About) -> bool {
-        about.is_healthy || !about.is_at_least_0_1_3 && !about.is_halted && about.version <= self.shared.version()
-    }
-
     fn is_outvoted(&self) -> bool {
         self.audit.outvoted(self.node.id(), self.node.membership().voters()).is_some()
     }
@@ -83,7 +77,7 @@ impl Server {
             _ if !is_expendable && condition != Condition::Serving => condition.to_string(),
             _ if !is_expendable => UNCONFIRMED.into(),
             _ if self.node.is_leader() => no_source("this server leads, and no healthy voter takes over"),
-            Some(about) if self.is_source(about) => return Readiness::Ready,
+            Some(about) if about.is_healthy => return Readiness::Ready,
             Some(_) => no_source("the leader is not healthy, and no healthy voter takes over"),
             None => return Readiness::Unknown,
         })
@@ -142,7 +136,7 @@ impl Server {
         if self.node.is_leader() && (is_same || self.is_outvoted()) && *self.rebuilds.led_in.get_or_insert(term) == term
         {
             self.hand_over(now, |server, id| {
-                server.links.about(id, server.silence_max()).is_some_and(|about| server.is_source(about))
+                server.links.about(id, server.silence_max()).is_some_and(|about| about.is_healthy)
             });
         }
 

@@ -25,9 +25,14 @@ pub(crate) struct Saving {
 }
 
 impl Saving {
-    /// The release `oldest` must be able to read the state, unless the cluster has switched to the named encoding.
-    pub(super) fn new(oldest: Oldest, saver: Saver) -> Self {
-        Self { oldest, failures: vec![], saver }
+    /// The state keeps the earlier encodings, unless the cluster has switched to the named encoding.
+    pub(super) fn new(saver: Saver) -> Self {
+        Self { oldest: Oldest::WithExact, failures: vec![], saver }
+    }
+
+    /// The state gets the encodings that it will have after the switch.
+    pub(super) fn with_names(saver: Saver) -> Self {
+        Self { oldest: Oldest::WithNames, ..Self::new(saver) }
     }
 
     /// Returns the encoding of the next attempt, and how closely that attempt compares the state that comes back.
@@ -42,10 +47,10 @@ impl Saving {
 
 impl Applier {
     /// Saves the state after the end of the server's loop, and waits for the result.
-    pub(super) fn save_at_stop(&mut self, oldest: Oldest) -> Result<Spool, String> {
+    pub(super) fn save_at_stop(&mut self) -> Result<Spool, String> {
         let (inputs, queue) = channel::unbounded();
         self.inputs = inputs.clone();
-        let mut saving = Saving::new(oldest, Box::new(move |saved| _ = inputs.send(Input::Saved(saved))));
+        let mut saving = Saving::new(Box::new(move |saved| _ = inputs.send(Input::Saved(saved))));
         loop {
             self.save(saving);
             self.background.stop();
@@ -60,7 +65,7 @@ impl Applier {
     /// Encodes the state in the next encoding, and reads it back on another thread.
     pub(super) fn save(&self, mut saving: Saving) {
         if self.state.uses_names() && saving.oldest != Oldest::WithNames {
-            saving = Saving::new(Oldest::WithNames, saving.saver);
+            saving = Saving::with_names(saving.saver);
         }
         let (encoding, detail) = saving.next_attempt();
 
@@ -109,7 +114,7 @@ mod tests {
     fn save(value: Option<Value>, oldest: Oldest) -> Option<Encoding> {
         let folder = raftarium_kit::Folder::new("earlier");
         let state = State::with(Note(value));
-        let mut saving = Saving::new(oldest, Box::new(drop));
+        let mut saving = Saving { oldest, ..Saving::new(Box::new(drop)) };
         loop {
             let (encoding, detail) = saving.next_attempt();
             match state.freeze(encoding, detail, &folder).and_then(|frozen| frozen.checked()) {
@@ -121,12 +126,11 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_for_an_earlier_release_gets_only_its_encodings() {
+    fn a_snapshot_before_the_switch_gets_only_the_earlier_encodings() {
         let (yes, null) = (Some(Value::Bool(true)), Some(Value::Null));
 
-        assert_eq!(save(None, Oldest::WithoutExact), Some(Encoding::Postcard));
-        assert_eq!(save(yes, Oldest::WithoutExact), Some(Encoding::Cbor));
-        assert_eq!(save(null.clone(), Oldest::WithoutExact), None, "CBOR can't tell `Some(null)` from `None`");
+        assert_eq!(save(None, Oldest::WithExact), Some(Encoding::Postcard));
+        assert_eq!(save(yes, Oldest::WithExact), Some(Encoding::Cbor));
         assert_eq!(save(null.clone(), Oldest::WithExact), Some(Encoding::Exact));
         assert_eq!(save(null, Oldest::WithNames), Some(Encoding::Named));
     }

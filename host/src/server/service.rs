@@ -23,7 +23,7 @@ pub(crate) struct Service {
     pub(crate) new_state: fn() -> Box<dyn AnyState>,
     pub(crate) decode_state: DecodeState,
     pub(super) decode_command: fn(&[u8], Source) -> Result<AnyCommand, String>,
-    pub(super) encode_reply: fn(Reply, Oldest) -> Result<Vec<u8>, String>,
+    pub(super) encode_reply: fn(Reply) -> Result<Vec<u8>, String>,
     pub(crate) decode_reply: fn(&[u8], Source) -> Result<Reply, String>,
 }
 
@@ -35,7 +35,7 @@ impl Service {
             new_state: || Box::new(State::<M>::default()),
             decode_state: |bytes| Ok(Box::new(State::<M>::decode(bytes)?)),
             decode_command: |bytes, source| Ok(Box::new(encoding::decode::<M::Command>(bytes, source)?)),
-            encode_reply: |reply, to| replies::encode_for(to, &reply.map_answer(downcast_answer::<M::Answer>)),
+            encode_reply: |reply| replies::encode(&reply.map_answer(downcast_answer::<M::Answer>)),
             decode_reply: |bytes, source| {
                 let reply: Reply<M::Answer> = encoding::decode(bytes, source)?;
                 Ok(reply.map_answer(|answer| Box::new(answer) as _))

@@ -12,7 +12,8 @@ use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
 use crate::encoding::Source;
-use crate::net::link::{About, Check, Release};
+use crate::net::link::{About, Check};
+use crate::net::release::Release;
 use crate::state::any::AnyState;
 use crate::sys::Locked;
 
@@ -91,7 +92,7 @@ impl Shared {
             is_halted: !condition.applies(),
             wall: self.wall.locked().now(),
             is_spare,
-            is_at_least_0_1_3: true,
+            unused_flag: true,
             is_healthy: condition == Condition::Serving && !self.snapshots_fail.load(Ordering::Relaxed),
             applied: index(&self.applied),
             // A skip is published before its entry is passed. In this order, a skipped entry never looks like a success.
@@ -99,9 +100,8 @@ impl Shared {
             last_skip: index(&self.last_skip),
             skip_request: index(&self.skip_request),
             needs_snapshot: condition.needs_snapshot(),
-            is_at_least_0_1_4: true,
-            is_at_least_0_1_5: true,
-            earlier_check: Check::Running,
+            unused_flags: [true; 2],
+            unused_check: Check::Running,
             is_at_least_0_1_6: true,
             check_of_0_1_6: Check::Running,
             release: Release::OWN,

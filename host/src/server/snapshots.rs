@@ -233,7 +233,7 @@ impl Server {
         let inputs = self.own_inputs.clone();
         // An error means that the server has ended.
         let saver = Box::new(move |saved| _ = inputs.send(Input::Saved(saved)));
-        self.apply(Job::Save(Saving::new(self.oldest_possible_release(), saver)));
+        self.apply(Job::Save(Saving::new(saver)));
     }
 
     /// Starts a new log after the entry for which this state is the snapshot.

@@ -114,7 +114,7 @@ impl Server {
             return None;
         }
 
-        let saved = applier.save_at_stop(self.oldest_possible_release());
+        let saved = applier.save_at_stop();
         let state = saved.inspect_err(|why| warn_of_no_snapshot(self.node.id(), &unreadable(why))).ok()?;
         Some(Task::CompactAndStop(start, state, self.terms_through(applier.last)))
     }

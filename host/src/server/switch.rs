@@ -13,8 +13,8 @@ use raftarium_core::{Instant, LogIndex, NodeId, Payload, Term};
 
 use super::Server;
 use super::proposals::FRESH;
-use crate::encoding::Oldest;
-use crate::net::link::{About, Check, Release};
+use crate::net::link::{About, Check};
+use crate::net::release::Release;
 use crate::state::control::{self, Control};
 
 /// The pause after a failed check. A check blocks commands like a snapshot, and only an operator can remove its obstacle.
@@ -85,32 +85,6 @@ impl Server {
         }
     }
 
-    /// Returns the oldest release among the members that this server has met.
-    pub(super) fn oldest_release(&self) -> Oldest {
-        if self.find_met(|about| !about.is_at_least_0_1_3).is_some() { Oldest::WithoutExact } else { Oldest::WithExact }
-    }
-
-    /// Returns the oldest release that a member can have. A snapshot must also suit the members that this server meets later.
-    pub(super) fn oldest_possible_release(&self) -> Oldest {
-        let knows_exact = |id: NodeId| {
-            id == self.node.id() || self.links.about(id, Duration::MAX).is_some_and(|about| about.is_at_least_0_1_3)
-        };
-        if self.node.membership().all().into_iter().all(knows_exact) { Oldest::WithExact } else { Oldest::WithoutExact }
-    }
-
-    /// Returns a member that this server has met, and whose release doesn't know the named encoding.
-    fn member_without_names(&self) -> Option<NodeId> {
-        self.find_met(|about| !about.is_at_least_0_1_4)
-    }
-
-    /// Returns a member with an old release that this server has met. The first releases answer without telling anything about
-    /// themselves, so they always count.
-    pub(super) fn find_met(&self, is_old: impl Fn(About) -> bool) -> Option<NodeId> {
-        let has_answered = |id| self.node.followers().iter().any(|it| it.id() == id && it.last_contact().is_some());
-        let mut members = self.node.membership().all().into_iter();
-        members.find(|id| self.links.about(*id, Duration::MAX).map_or_else(|| has_answered(*id), &is_old))
-    }
-
     /// Whether the cluster has had no command, so that it has no state to check.
     fn is_new_cluster(&self) -> bool {
         let log = self.node.log();
@@ -125,11 +99,7 @@ impl Server {
 
         let versions = self.node.membership().voters().iter().filter_map(|id| self.version_of(*id));
         let version = versions.fold(self.service.version, u32::min);
-        if self.member_without_names().is_none() {
-            self.propose_switch(Control::Switch(version));
-        } else if version > 0 {
-            self.propose_switch(Control::Version(version));
-        }
+        self.propose_switch(Control::Switch(version));
     }
 
     /// Takes the next step towards the version of this program and the named encoding.
@@ -171,19 +141,18 @@ impl Server {
 
     /// Returns the voters, if all of them run the version of this program and can take part in a check.
     fn ready_voters(&self) -> Result<Vec<Voter>, Obstacle> {
-        if let Some(id) = self.member_without_names().filter(|_| !self.shared.uses_names()) {
-            return Err(Obstacle::EarlierRelease(id));
-        }
-
         let (membership, mut voters) = (self.node.membership(), vec![]);
         for id in membership.all().into_iter().filter(|id| membership.is_voter(*id)) {
+            if self.links.refused().contains(&id) {
+                return Err(Obstacle::EarlierRelease(id));
+            }
             let about = if id == self.node.id() { Some(self.shared.about(false)) } else { self.links.about(id, FRESH) };
             let about = about.ok_or(Obstacle::Silent(id))?;
             if about.version != self.service.version {
                 return Err(Obstacle::OtherVersion(id, about.version));
             }
-            if about.release < Release::V0_1_7 {
-                return Err(Obstacle::EarlierRelease(id));
+            if about.release != Release::OWN {
+                return Err(Obstacle::EarlierRelease(if about.release < Release::OWN { id } else { self.node.id() }));
             }
             if about.is_halted {
                 return Err(Obstacle::Halted(id));

@@ -56,8 +56,7 @@ impl Server {
 
     fn can_vet(&self, id: NodeId) -> bool {
         let about = self.links.about(id, FRESH);
-        about.is_some_and(|about| about.version < self.service.version && about.is_at_least_0_1_4)
-            && !self.links.is_broken(id)
+        about.is_some_and(|about| about.version < self.service.version) && !self.links.is_broken(id)
     }
 
     /// Answers the leader's question whether this program can read a command.

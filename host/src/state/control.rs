@@ -19,8 +19,7 @@ pub(crate) enum Control {
     Nothing,
     /// All servers hash their state. Before a switch, they also read it back.
     Mark,
-    /// This version of the state machine is in force from here on. Releases up to 0.1.3 switch with it, and so does a new
-    /// cluster that has such a server.
+    /// This version of the state machine is in force from here on. Only the logs of earlier releases have this entry.
     Version(u32),
     /// The next entry begins a new history.
     NewHistory,

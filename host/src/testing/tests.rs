@@ -3,6 +3,7 @@
 
 mod problems;
 mod regressions;
+mod releases;
 
 use std::sync::Arc;
 use std::time::Duration;

@@ -8,6 +8,7 @@ use raftarium_kit::Folder;
 
 use super::*;
 use crate::net::keys::CLIENT;
+use crate::net::link::tests::RECEIPT_OF_0_1_6;
 use crate::net::link::{Link, Load};
 use crate::server::shared::Shared;
 use crate::storage::terms::Terms;
@@ -51,7 +52,7 @@ impl Ends {
             });
             let server = scope.spawn(|| {
                 let (stream, _) = inside.accept().expect("the attacker");
-                let (server, _) = match Connection::accept(Arc::new(stream), &self.server) {
+                let (server, ..) = match Connection::accept(Arc::new(stream), &self.server) {
                     Ok(accepted) => accepted,
                     Err(error) => return (vec![], error),
                 };
@@ -73,15 +74,13 @@ impl Ends {
 }
 
 #[test]
-fn a_server_that_restarts_is_not_taken_for_an_earlier_release() {
+fn a_server_with_0_1_6_cannot_fall_back_to_a_connection_without_receipts() {
     let (ends, listener) = (Ends::new("restart"), TcpListener::bind("127.0.0.1:0").expect("a free port"));
-    let address = listener.local_addr().expect("it is bound").into();
-    let accept = || Connection::accept(Arc::new(listener.accept()?.0), &ends.server).map(|(_, purpose)| purpose);
+    let stream = connect(listener.local_addr().expect("it is bound")).expect("it listens");
     thread::scope(|scope| {
-        scope.spawn(|| Link::open(&address, NodeId(1), &ends.client, Purpose::Peer).map(drop));
-        // The first connection ends before its first receipt.
-        assert!(matches!(accept(), Ok(Purpose::Link)));
-        assert!(accept().expect_err("it would carry no skips").to_string().contains("earlier release"));
+        scope.spawn(|| Connection::open_for(stream, NodeId(1), &ends.client, &(Purpose::Peer, PREFERS_LINK)).map(drop));
+        let accepted = Connection::accept(Arc::new(listener.accept().expect("a connection").0), &ends.server);
+        assert!(accepted.expect_err("it would carry no skips").to_string().contains("earlier release"));
     });
 }
 
@@ -97,17 +96,16 @@ fn an_earlier_release_gets_a_chunk_without_its_terms() {
     let arrives = |receipt: io::Result<Vec<u8>>| {
         thread::scope(|scope| {
             scope.spawn(|| {
-                let mut link = Link::open(&address, NodeId(1), &ends.client, Purpose::Peer).expect("it listens");
+                let mut link = Link::open(&address, NodeId(1), &ends.client).expect("it listens");
                 link.send(&Load::Chunk(message.clone(), Terms::default())).expect("it reads");
             });
             let (stream, _) = listener.accept().expect("a connection");
-            let (connection, _) = Connection::accept(Arc::new(stream), &ends.server).expect("a known key");
+            let (connection, ..) = Connection::accept(Arc::new(stream), &ends.server).expect("a known key");
             connection.send(&receipt.expect("it is short")).expect("it reads");
             connection.receive::<Load>().expect("a load")
         })
     };
-    // The receipt of an earlier release lacks the last fields.
-    assert!(matches!(arrives(encode(&0_u64)), Load::Message(bare) if bare == message));
+    assert!(matches!(arrives(Ok(RECEIPT_OF_0_1_6.to_vec())), Load::Message(bare) if bare == message));
     assert!(matches!(arrives(encode(&(0_u64, Shared::default().about(false)))), Load::Chunk(..)));
 }
 
@@ -176,7 +174,7 @@ fn an_offer_never_waits_for_the_reader_and_loses_no_frame() {
     thread::scope(|scope| {
         let server = scope.spawn(|| Connection::accept(Arc::new(listener.accept()?.0), &ends.server));
         let client = Connection::open(address, NodeId(1), &ends.client, Hello::Client).expect("it listens");
-        let (server, _) = server.join().expect("no panic").expect("a known key");
+        let (server, ..) = server.join().expect("no panic").expect("a known key");
         let offer = |number| client.offer(&encode(&frame(number)).expect("short")).expect("it is open");
         // The server does not read yet, so the buffers fill up.
         let last = (0..).find(|&number| offer(number) == Some(false)).expect("an endless range");

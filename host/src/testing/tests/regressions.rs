@@ -1,24 +1,14 @@
 //! Rare situations that random seeds seldom reach. Each script asserts that its situation has occurred.
 
-use std::path::Path;
-use std::sync::Arc;
 use std::time::Duration;
-
-use raftarium_core::{ClusterId, NodeId};
 
 use super::{Sum, THREE, run, status, write};
 use crate::error::Error;
-use crate::net::connection::{Connection, Purpose};
-use crate::net::keys::Identity;
-use crate::peer::Servers;
 use crate::status::{Member, ProblemKind, Status};
-use crate::storage::SERVERS;
-use crate::sys::simulated::{self, MachineId, Process};
-use crate::sys::{channel, system};
+use crate::sys::simulated::{self, MachineId};
 use crate::testing::clients::label;
 use crate::testing::cluster::{Checked, Cluster, SOON, Shape};
 use crate::testing::operator::put;
-use crate::testing::program::FOLDER;
 
 fn member(status: &Status, id: MachineId) -> &Member {
     status.members.iter().find(|member| member.id == id).expect("it is a member")
@@ -44,55 +34,6 @@ fn a_late_reply_does_not_count_a_dead_server_for_a_change() {
 
         assert_eq!(member(&status(cluster, leader), other).address, cluster.machines[&other].address);
         write(cluster, leader)
-    });
-}
-
-/// Takes the place of a stopped server, and closes each link before its first receipt, as a server does that is just ending.
-/// Returns the process once the leader has fallen back to the connection for earlier releases, which the process keeps open.
-fn pose_as_earlier_release(cluster: &Cluster, id: MachineId, leader: MachineId) -> Process {
-    let address = cluster.machines[&id].address.parse().expect("an IP address");
-    let (process, (opened, is_open)) = (Process::new(id), channel::unbounded());
-    let accept = move || {
-        let servers = Servers::read(&Path::new(FOLDER).join(SERVERS)).expect("the folder has a list");
-        let identity = Identity::new(Path::new(FOLDER), ClusterId(servers.cluster()), NodeId(id));
-        servers.peers.into_iter().for_each(|(id, peer)| identity.learn(id, peer));
-
-        let listener = system().bind(address).expect("the server has stopped");
-        let (mut last_link, mut kept) = (None, vec![]);
-        while let Ok(stream) = listener.accept() {
-            if let Ok((link, Purpose::Link)) = Connection::accept(Arc::clone(&stream), &identity) {
-                last_link = Some(link.other);
-                continue;
-            }
-
-            // The fallback follows its link at once. `accept` refuses it, but it stays open as long as its stream is kept.
-            kept.push(stream);
-            if last_link == Some(NodeId(leader)) {
-                _ = opened.send(());
-            }
-        }
-    };
-    process.spawn("earlier", Box::new(accept));
-    is_open.recv_timeout(SOON).expect("the leader takes the server for an earlier release");
-    process
-}
-
-#[test]
-fn a_link_to_a_restarting_server_is_replaced_soon() {
-    run::<Sum>(THREE, |cluster, roles| {
-        let (leader, restarting) = (roles.leader, roles.followers[0]);
-        cluster.kill(restarting, |_| ());
-        let process = pose_as_earlier_release(cluster, restarting, leader);
-
-        // The connection without receipts falls silent, so the leader doesn't see its end.
-        process.kill_with(|world| world.network.silence(restarting));
-        cluster.start(restarting)?;
-        cluster.pass(Duration::from_secs(1))?;
-        assert_eq!(status(cluster, restarting).leader, None, "the leader still uses the silent connection");
-
-        // A connection to a real earlier release lasts ten seconds.
-        cluster
-            .until(restarting, Duration::from_secs(3), "hear from the leader", |status| status.leader == Some(leader))
     });
 }
 

@@ -1,0 +1,70 @@
+//! The releases of Raftarium that can run in one cluster: the last one, this one, and later ones.
+//!
+//! A server tells its [`Release`] in the first frame of each link that it opens, and in each receipt that it sends. Code that
+//! depends on the release of another server compares this number, so a new release only raises [`Release::OWN`].
+//!
+//! Releases before 0.1.7 tell no number. Only a flag in the receipt tells 0.1.6 from the refused releases, so a server that gets
+//! a connection without a number opens a link in the other direction to read a receipt.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::sync::Mutex;
+use std::time::Duration;
+
+use raftarium_core::NodeId;
+use serde::{Deserialize, Serialize};
+
+use crate::clock::Clock;
+use crate::sys::Locked;
+
+/// A refusal counts for this time after the last contact. A refused server that still runs tries again every two seconds.
+const REFUSAL_LASTS: Duration = Duration::from_secs(10);
+
+/// The number of a release. It is 0 for all releases before 0.1.6.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct Release(u32);
+
+impl Release {
+    pub(super) const V0_1_6: Self = Self(6);
+    /// The first release that reads [`Load::Chunk`](super::link::Load::Chunk).
+    pub(super) const V0_1_7: Self = Self(7);
+
+    pub(crate) const OWN: Self = Self::V0_1_7;
+    /// The oldest release that can run beside this one. [`TooOld`] names it, too.
+    pub(super) const OLDEST: Self = Self::V0_1_6;
+}
+
+/// The reason for refusing a server.
+#[derive(Debug, thiserror::Error)]
+#[error(
+    "{0} runs Raftarium 0.1.5 or earlier, so this server refuses its connections. Stop all servers and upgrade them together, or \
+     upgrade all servers to 0.1.6 first"
+)]
+pub(crate) struct TooOld(pub(crate) NodeId);
+
+impl TooOld {
+    pub(super) fn is_in(error: &io::Error) -> bool {
+        error.get_ref().is_some_and(|inner| inner.is::<Self>())
+    }
+}
+
+/// The refused servers, with the time of their last contact.
+#[derive(Default)]
+pub(super) struct Refusals(Mutex<BTreeMap<NodeId, Clock>>);
+
+impl Refusals {
+    /// Notes a contact with a refused server. Only the first contact is logged, because both sides keep trying.
+    pub(super) fn add(&self, own: NodeId, server: NodeId) {
+        if self.0.locked().insert(server, Clock::start()).is_none() {
+            tracing::error!("{own}: {}", TooOld(server));
+        }
+    }
+
+    pub(super) fn remove(&self, server: NodeId) {
+        self.0.locked().remove(&server);
+    }
+
+    pub(super) fn current(&self) -> Vec<NodeId> {
+        self.0.locked().iter().filter(|(_, last)| last.elapsed() < REFUSAL_LASTS).map(|(server, _)| *server).collect()
+    }
+}
