@@ -1,4 +1,4 @@
-//! A rolling upgrade from an earlier release of the library, with real processes under load.
+//! A rolling upgrade from the last release of the library, with real processes under load.
 //!
 //! The lock service takes a snapshot only after 10,000 entries, so the test asks for each snapshot. It also asserts that the
 //! snapshots arrive, because a follower that catches up from the log would prove nothing about their encoding.
@@ -7,20 +7,17 @@ use std::path::{Path, PathBuf};
 use std::thread;
 
 use raftarium::Status;
-use raftarium_kit::{until, until_ok, wait_for};
+use raftarium_kit::{until, until_ok};
 
 use crate::clients::Clients;
 use crate::cluster::Cluster;
 use crate::{Judge, PROGRAM, restored};
 
-/// The first bytes of a command in the named encoding.
-const NAMED_COMMAND: &[u8] = b"\xff\xff\xffCBOR\0\xfe";
-
-/// Moves three servers from an earlier release to this checkout, with two downgrades on the way. The linearizability check of
+/// Moves three servers from the last release to this checkout, with two downgrades on the way. The linearizability check of
 /// all answers finds each command that was lost or applied twice. The releases may hash the same state in different ways, so the test
 /// also asserts that no server ever reports a difference.
 ///
-/// Build the program of the earlier release outside the repository, and name it in `RAFTARIUM_EARLIER_LOCKS`:
+/// Build the program of the last release outside the repository, and name it in `RAFTARIUM_EARLIER_LOCKS`:
 ///
 /// ```text
 /// mkdir ../earlier && git archive c65c9103 | tar -x -C ../earlier
@@ -28,7 +25,7 @@ const NAMED_COMMAND: &[u8] = b"\xff\xff\xffCBOR\0\xfe";
 /// RAFTARIUM_EARLIER_LOCKS=$PWD/../earlier/target/debug/locks cargo test -p raftarium-locks by_hand_ -- --ignored --nocapture
 /// ```
 #[test]
-#[ignore = "it needs the program of an earlier release"]
+#[ignore = "it needs the program of the last release"]
 fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
     let earlier = std::env::var_os("RAFTARIUM_EARLIER_LOCKS").expect("RAFTARIUM_EARLIER_LOCKS names a program");
     let earlier = PathBuf::from(earlier);
@@ -42,7 +39,6 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
     println!("all servers are old");
     clients.work(1, 200);
     restored(&operator.cluster, 1, new);
-    let needs_conversion = !operator.has_named_commands(1);
 
     operator.under_load(2, |operator| {
         println!("S1 is new");
@@ -61,7 +57,7 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
         operator.kill_and_start(2, new);
         operator.stop_and_start(3, new);
         operator.exchange_snapshots(3, 1);
-        assert_eq!(operator.is_upgrading(3), needs_conversion, "the cluster keeps its encoding while S1 is old");
+        assert!(!operator.is_upgrading(3), "the last release is accepted, and its data needs no conversion");
     });
 
     println!("the old program restores a backup of the mixed cluster");
@@ -80,7 +76,6 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
             operator.lead(id);
             operator.kill_and_start(id, new);
         }
-        operator.wait_for_conversion();
         operator.compare(1);
         operator.exchange_snapshots(1, 2);
 
@@ -127,20 +122,10 @@ impl Operator<'_> {
         self.catch_up(id);
     }
 
-    /// Whether the log of a server has a command in the named encoding, which releases before 0.1.4 lack.
-    fn has_named_commands(&self, id: u64) -> bool {
-        let log = std::fs::read(self.cluster.folder(id).join("log")).expect("a log");
-        log.windows(NAMED_COMMAND.len()).any(|bytes| bytes == NAMED_COMMAND)
-    }
-
-    /// Whether a server still has data in an earlier encoding.
+    /// Whether a server reports an unfinished upgrade, or a refused release.
     fn is_upgrading(&self, id: u64) -> bool {
         let status = until_ok(&format!("S{id} answers"), || self.cluster.status(id));
         status.problems.iter().any(|problem| problem.kind == "upgrade")
-    }
-
-    fn wait_for_conversion(&self) {
-        wait_for("all servers convert their data", || !self.cluster.ids().into_iter().any(|id| self.is_upgrading(id)));
     }
 
     /// Lets two servers send each other a snapshot. Each server is killed once as a follower and once as the leader.
