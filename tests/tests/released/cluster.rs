@@ -10,6 +10,18 @@ use super::{copy, program, sample};
 const DATA: &str = "Grüße 🎉=naïve = “ü”, 雪 after=the snapshot color=green count=4 debt=-9223372036854775808 empty= \
                     visits=9007199254740994";
 
+/// Writes until each of these servers stores commands in the named encoding, which it does only after the conversion.
+fn wait_for_conversion(cluster: &Cluster, servers: [u64; 3]) {
+    const NAMED_COMMAND: &[u8] = b"\xff\xff\xffCBOR\0\xfe";
+    for id in servers {
+        until("the server has converted its data", || {
+            assert_eq!(cluster.say(&["put", "empty", ""]), "ok");
+            let log = fs::read(cluster.file(id, "log")).ok()?;
+            log.windows(NAMED_COMMAND.len()).any(|bytes| bytes == NAMED_COMMAND).then_some(())
+        });
+    }
+}
+
 /// S4 has replaced S2. S3 was killed between a new log and its snapshot, and the key of S4 was being replaced.
 #[test]
 fn a_released_folder_opens_whole() {
@@ -31,6 +43,7 @@ fn a_released_folder_opens_whole() {
     let address = cluster.address(4).to_string();
     let same = |voters: &str| format!("The voters are {voters}. All servers have the same data.");
     assert_eq!(cluster.say(&["add", "4", &address]), same("S1, S3, S4"));
+    wait_for_conversion(&cluster, [1, 3, 4]);
     assert!(cluster.dump(4).expect("it runs").ends_with(DATA));
 
     assert!(cluster.say(&["rotate", "4"]).contains("4 has a new key"));
@@ -78,6 +91,7 @@ fn a_folder_of_the_second_release_opens_whole() {
         let all = data("after=the snapshot ");
         until("the server has all data", || cluster.dump(id).filter(|dump| dump.ends_with(&all)));
     }
+    wait_for_conversion(&cluster, [1, 2, 3]);
     let mut shell = cluster.shell();
     assert_eq!([shell.say("incr count"), shell.say("get count")], ["4", "4"]);
     shell.close();

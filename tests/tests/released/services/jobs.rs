@@ -9,7 +9,7 @@ use std::path::Path;
 use machine::Jobs;
 use serde_json::Value;
 
-use super::{copy_of, restored, start};
+use super::{copy_of, on_three_servers, restored, start};
 
 /// Starts the only server of a cluster, and returns its jobs.
 fn jobs_in(folder: &Path) -> Vec<(u64, Option<Value>)> {
@@ -35,4 +35,11 @@ fn a_backup_in_the_exact_encoding_opens_whole() {
         let folder = restored::<Jobs>(name);
         assert_eq!(jobs_in(&folder), [(1, Some(Value::Null)), (2, None)], "{name}");
     }
+}
+
+#[test]
+fn a_folder_accepts_writes_and_converts_on_three_servers() {
+    let write = |job: u8| (u64::from(job) + 3, Some(Value::Null));
+    let jobs = on_three_servers("data/server-folders/0.1.3-jobs/S1", write, |jobs: &Jobs| jobs.0.clone());
+    assert_eq!(jobs, (1..=6).map(|job| (job, (job != 2).then_some(Value::Null))).collect());
 }

@@ -10,7 +10,7 @@ use machine::{Notes, Put};
 use raftarium::Raft;
 use serde_json::{Value, json};
 
-use super::{copy_of, restored, sample, start};
+use super::{copy_of, on_three_servers, restored, sample, start};
 
 const SERVER: &str = "data/server-folders/0.1.2-notes/S1";
 
@@ -71,4 +71,14 @@ fn a_server_whose_data_differs_stays_halted() {
     server.read(|_, _| ()).wait().expect_err("it has halted");
     let halted = server.status().wait().expect("it runs").halted.expect("a reason");
     assert!(halted.contains(&format!("after entry {}.", text(&differs))), "{halted}");
+}
+
+#[test]
+fn a_folder_accepts_writes_and_converts_on_three_servers() {
+    let write = |number: u8| Put { name: number.to_string(), text: Value::Null };
+    let mut expected = recorded()["notes"].take();
+    for name in ["1", "2", "3"] {
+        expected[name] = json!({ "text": null, "version": 1 });
+    }
+    assert_eq!(on_three_servers(SERVER, write, |notes: &Notes<1>| json!(notes.0)), expected);
 }

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use machine::{Order, Shop, order};
 
-use super::{copy_of, restored, start};
+use super::{copy_of, on_three_servers, restored, start};
 
 /// Starts the only server of a cluster, and returns its orders.
 fn orders_in(folder: &Path) -> Vec<Order> {
@@ -31,4 +31,11 @@ fn both_versions_of_a_backup_open_whole() {
         let folder = restored::<Shop>(name);
         assert_eq!(orders_in(&folder), Vec::from_iter((1..=count).map(order)), "{name}");
     }
+}
+
+#[test]
+fn a_folder_accepts_writes_and_converts_on_three_servers() {
+    let write = |number| Some(order(number + 2));
+    let orders = on_three_servers("data/server-folders/0.1.4-early-shop/S1", write, |shop: &Shop| shop.orders.clone());
+    assert_eq!(orders, [1, 2, 3, 4, 5].map(order));
 }
