@@ -140,9 +140,9 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     if *measure == Measure::Load && (options.timeout.is_some() || options.crashes != CRASHES) {
         say::note("--timeout and --crashes are only for `bench elections`, and change nothing here.");
     }
-    output.check()?;
+    output.view.check()?;
     interrupt::watch();
-    if !output.json {
+    if !output.view.json {
         say::line(format_args!(
             "{} servers. A message takes up to {:?}, and a disk write up to {:?}. All times are simulated.\n",
             bench.servers, bench.latency, bench.write
@@ -159,7 +159,7 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     };
     let reports = reports.map_err(|error: SetupError| Error::Usage(error.to_string()))?;
     let exit = publish(&reports, &options.settings(), output)?;
-    if !output.json {
+    if !output.view.json {
         match measure {
             Measure::Elections => say::line(format_args!(
                 "\nAdvice: {}. That is ten times as long as a message, its answer and a disk write (§5.6 of the \

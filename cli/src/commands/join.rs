@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::error::{Error, Exit};
 use crate::io::{input, say};
-use crate::results::output::{Output, show};
+use crate::results::output::{View, show};
 use crate::results::part::{Part, Unknown};
 use crate::results::shard::{Shard, missing};
 use crate::{help, values};
@@ -21,8 +21,6 @@ const EXAMPLES: &[(&str, &str)] =
 /// Join the results of several machines
 #[derive(clap::Args)]
 #[command(before_help = DETAILS, after_help = help::examples(EXAMPLES))]
-// Released programs accept `--shard` here, without any effect.
-#[command(mut_arg("shard", |shard| shard.hide(true)))]
 pub(crate) struct Options {
     /// At least one file with results
     #[arg(value_name = "FILE", required = true, value_parser = values::path())]
@@ -31,7 +29,7 @@ pub(crate) struct Options {
     #[arg(long)]
     same_settings: bool,
     #[command(flatten)]
-    output: Output,
+    view: View,
 }
 
 /// Reads results, joins those with the same settings, and prints them.
@@ -39,8 +37,8 @@ pub(crate) struct Options {
 /// # Errors
 ///
 /// If a file has no results, or a chart cannot be written.
-pub(crate) fn run(Options { files, same_settings, output }: &Options) -> Result<Exit, Error> {
-    output.check()?;
+pub(crate) fn run(Options { files, same_settings, view }: &Options) -> Result<Exit, Error> {
+    view.check()?;
     let unknown = if *same_settings { Unknown::Same } else { Unknown::Separate };
     let mut parts = Vec::new();
     for path in files {
@@ -65,7 +63,7 @@ pub(crate) fn run(Options { files, same_settings, output }: &Options) -> Result<
         );
     }
     tell_gaps(&parts);
-    show(&all, output)
+    show(&all, view)
 }
 
 /// Reads the results in a file. Each can have one line or several, and they can be in a list.

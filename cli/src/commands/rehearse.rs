@@ -62,7 +62,7 @@ pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     if options.source.is_some() && list.is_none() && options.servers != Servers::default() {
         return Err(Error::Usage("rehearse either a recorded run or a plan with --voters".to_owned()));
     }
-    options.output.check()?;
+    options.output.view.check()?;
     let mut settings = Settings::default();
     settings.set("runs", options.runs);
     settings.set("crashes", options.crashes);
@@ -81,7 +81,7 @@ const fn ms(time: Duration) -> u64 {
 
 /// Prints why there is no rehearsal. With --json, the standard output has only JSON.
 fn refuse(text: &str, options: &Options) {
-    if options.output.json { say::note(text) } else { say::line(text) }
+    if options.output.view.json { say::note(text) } else { say::line(text) }
 }
 
 /// Rehearses a plan, and prints how long each step takes and how often the cluster stops.

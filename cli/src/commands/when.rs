@@ -51,7 +51,7 @@ pub(crate) struct Options {
 /// If the run or the number of tries is invalid, or the result cannot be written.
 pub(crate) fn run(options: &Options) -> Result<Exit, Error> {
     let Options { source, output, .. } = options;
-    output.check()?;
+    output.view.check()?;
     let trial = source.trial(options.end.time)?;
     let futures = options.tries;
     let mut settings = Settings::default();

@@ -19,6 +19,13 @@ pub(crate) struct Output {
     /// Do only the I-th of N equal parts, to divide the work between N machines
     #[arg(long, value_name = "I/N", default_value_t = Shard::WHOLE)]
     pub(crate) shard: Shard,
+    #[command(flatten)]
+    pub(crate) view: View,
+}
+
+/// The options of all commands that show results.
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct View {
     /// Save charts as SVG and CSV
     #[arg(long, value_name = "FOLDER", value_parser = values::path(), value_hint = ValueHint::DirPath)]
     charts: Option<PathBuf>,
@@ -27,7 +34,7 @@ pub(crate) struct Output {
     pub(crate) json: bool,
 }
 
-impl Output {
+impl View {
     /// Checks that the charts can be saved, before a long measurement begins.
     ///
     /// # Errors
@@ -56,7 +63,7 @@ pub(crate) fn publish(reports: &[Report], settings: &Settings, output: &Output) 
         interrupted,
         file: String::new(),
     };
-    show(&reports.iter().map(part).collect::<Vec<_>>(), output)
+    show(&reports.iter().map(part).collect::<Vec<_>>(), &output.view)
 }
 
 /// Prints results, and saves their charts.
@@ -64,11 +71,11 @@ pub(crate) fn publish(reports: &[Report], settings: &Settings, output: &Output) 
 /// # Errors
 ///
 /// If a chart cannot be written.
-pub(crate) fn show(parts: &[Part], output: &Output) -> Result<Exit, Error> {
+pub(crate) fn show(parts: &[Part], view: &View) -> Result<Exit, Error> {
     let (mut head, names) = ("", part::names(parts));
     let mut last = "";
     for (part, name) in parts.iter().zip(&names) {
-        if output.json {
+        if view.json {
             say::json(part);
             continue;
         }
@@ -83,7 +90,7 @@ pub(crate) fn show(parts: &[Part], output: &Output) -> Result<Exit, Error> {
         }
         part.report.tell();
     }
-    if let Some(folder) = &output.charts {
+    if let Some(folder) = &view.charts {
         charts::save(parts, &names, folder)?;
     }
     let bad = parts.iter().any(|part| match &part.report {
