@@ -79,19 +79,6 @@ fn an_election_reads_as_a_story() {
     }
 }
 
-#[test]
-fn a_story_names_a_request_by_its_client_and_operation() {
-    let mut timeline = settled(3);
-    let op = Op::Get { key: "k1".into() };
-    timeline.dispatch(Command::Request { client: ClientId(2), server: None, op }).expect("it waits for nothing");
-    #[expect(deprecated, reason = "the released function must keep working")]
-    let named = raftarium_sim::story::with_requests(
-        "no order explains the answer to R0; R0, R7 and Rx stay",
-        &timeline.view().requests,
-    );
-    assert_eq!(named, "no order explains the answer to C2’s “get k1”; C2’s “get k1”, R7 and Rx stay");
-}
-
 /// Returns the sentences of these commands, which a person gives one after the other.
 fn told(setup: Setup, commands: Vec<Command>) -> Vec<String> {
     let mut timeline = Timeline::new(setup.clone()).expect("the setup is valid");

@@ -23,11 +23,11 @@ pub use decision::{Compared, Count, Decision, Stake};
 pub use defence::{Breach, Defence};
 pub use file::{Habit, LevelError};
 pub use moves::{Move, Moves, MovesError, TimedMove};
-pub use receipts::{Receipt, fork, has_write, receipts, telling_indexes};
+pub use receipts::{Receipt, fork, has_write, receipts};
 #[doc(hidden)]
 pub use reserve::Reserve;
 pub use search::{Grid, Position, SEARCH_SERVERS_MAX, Search};
-pub use torn::{Torn, first_values, holds, is_confirmed, promise, torn, written_in};
+pub use torn::{Torn, holds, is_confirmed, promise, torn};
 
 use crate::model::run::Run;
 

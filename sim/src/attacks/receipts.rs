@@ -1,13 +1,12 @@
 //! The receipts of the clients beside the logs of the servers.
 
-use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raftarium_core::sessions::{self, Envelope};
 use raftarium_core::{EntryId, LogIndex, Payload};
 
-use super::torn::{confirmed, disagreement, lost_entries};
+use super::torn::{confirmed, lost_entries};
 use crate::model::log_command::LogCommand;
 use crate::model::op::Op;
 use crate::model::request::Request;
@@ -72,24 +71,4 @@ pub fn fork(view: &View) -> Option<LogIndex> {
         view.servers.iter().filter_map(|other| entry_at(other, entry.id.index)).any(|other| other.id != entry.id)
     };
     view.servers.iter().filter_map(|server| server.log.iter().find(differs)).map(|entry| entry.id.index).min()
-}
-
-/// Returns up to `most` indexes that tell the most about the logs, in order: the lost writes, the fork, and the end.
-#[must_use]
-pub fn telling_indexes(view: &View, most: usize) -> Vec<LogIndex> {
-    let receipts = receipts(view);
-    let lost = || receipts.iter().filter(|receipt| receipt.is_lost).map(|receipt| receipt.entry.index.0);
-    let ends = || view.servers.iter().map(|server| server.log.last().map_or(server.base, |last| last.id).index.0);
-    let last = ends().max().unwrap_or(0);
-    let parts = lost().min().or(fork(view).map(|index| index.0)).or(ends().min().map(|shortest| shortest + 1));
-    let newest = receipts.first().map(|receipt| receipt.entry.index.0);
-    let named = disagreement(view).map(|(index, _)| index.0);
-    let wanted = [lost().max(), named, parts, parts.map(|index| index - 1), newest].into_iter().flatten();
-    let mut chosen = BTreeSet::new();
-    for index in wanted.filter(|index| *index <= last || lost().any(|lost| lost == *index)).chain((1..=last).rev()) {
-        if chosen.len() < most && index > 0 {
-            chosen.insert(index);
-        }
-    }
-    chosen.into_iter().map(LogIndex).collect()
 }

@@ -4,7 +4,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, LogIndex, Role, Term};
+use raftarium_core::{EntryId, Role};
 
 use super::receipts::has_write;
 use crate::model::op::Op;
@@ -58,20 +58,6 @@ pub fn promise(view: &View) -> Option<String> {
     Some(format!("{key}={}", parts.sum::<i64>()))
 }
 
-/// Returns the values of the first three writes in the log of a server: `0 1 2 …`.
-#[must_use]
-pub fn first_values(server: &ServerView) -> String {
-    let value = |entry: &EntryView| match &entry.op {
-        Some(Op::Put { value, .. }) => Some(value.clone()),
-        _ => None,
-    };
-    let mut values: Vec<String> = writes(server).filter_map(value).collect();
-    let more = values.len() > 3;
-    values.reverse();
-    values.truncate(3);
-    values.join(" ") + if more { " …" } else { "" }
-}
-
 /// Describes the newest write in the log of a server, or the value of a counter. Empty without a write.
 #[must_use]
 pub fn holds(server: &ServerView) -> String {
@@ -83,12 +69,6 @@ pub fn holds(server: &ServerView) -> String {
         Some(op) => op.to_string(),
         None => String::new(),
     }
-}
-
-/// Returns the term of the newest write in the log of a server. A copy keeps the term in which a leader first wrote it.
-#[must_use]
-pub fn written_in(server: &ServerView) -> Term {
-    writes(server).next().map_or(Term(0), |entry| entry.id.term)
 }
 
 /// Whether a client knows that this write is confirmed.
@@ -138,8 +118,8 @@ fn misses<'a>(view: &'a View, leader: &'a ServerView) -> impl Iterator<Item = (&
     confirmed(view).filter(move |(request, entry)| replaces(*entry) && !has(*entry, &request.op))
 }
 
-/// Names two different writes that two servers have applied in the same place of their logs, and returns that place.
-pub(super) fn disagreement(view: &View) -> Option<(LogIndex, String)> {
+/// Names two different writes that two servers have applied in the same place of their logs.
+fn disagreement(view: &View) -> Option<String> {
     let applied = |server: &ServerView| {
         let entries = server.log.iter().filter(|entry| entry.applied);
         entries.filter_map(|entry| Some((entry.id, entry.op.as_ref()?.to_string()))).collect::<Vec<_>>()
@@ -149,10 +129,10 @@ pub(super) fn disagreement(view: &View) -> Option<(LogIndex, String)> {
         all[at + 1..].iter().find_map(|(other, second)| {
             let differs = |mine: &(EntryId, String)| {
                 let theirs = second.iter().find(|theirs| theirs.0.index == mine.0.index && theirs.0 != mine.0)?;
-                Some((mine.0.index, mine.1.clone(), theirs.1.clone()))
+                Some((mine.1.clone(), theirs.1.clone()))
             };
-            let (index, mine, theirs) = first.iter().find_map(differs)?;
-            Some((index, format!("{one} has {mine} where {other} has {theirs}. Both say that their write is saved.")))
+            let (mine, theirs) = first.iter().find_map(differs)?;
+            Some(format!("{one} has {mine} where {other} has {theirs}. Both say that their write is saved."))
         })
     })
 }
@@ -180,8 +160,9 @@ fn broken(view: &View) -> Option<Torn> {
         Rule::StateMachineSafety | Rule::EqualStates if servers.len() == 1 => {
             format!("{names} has replaced a saved write with another one, after a restart.")
         }
-        Rule::StateMachineSafety | Rule::EqualStates => disagreement(view)
-            .map_or_else(|| format!("{names} have committed different writes in the same place."), |found| found.1),
+        Rule::StateMachineSafety | Rule::EqualStates => {
+            disagreement(view).unwrap_or_else(|| format!("{names} have committed different writes in the same place."))
+        }
         Rule::ExactlyOnce => {
             "The client got no answer, and sent its request again. The servers have carried it out twice.".to_string()
         }

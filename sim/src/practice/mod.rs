@@ -39,9 +39,6 @@ use crate::model::text::list;
 use crate::swarm::dice::Dice;
 use crate::whiteboard::Board;
 
-/// The number of the [`Version`] that [`Question::new`] uses.
-pub const VERSION: u32 = Version::V1.number();
-
 /// A set of questions. Within a version, a kind and a seed stand for the same question in every release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -176,13 +173,6 @@ impl Kind {
 }
 
 impl Question {
-    /// Returns the question of a seed in [`Version::V1`]. For new questions, use [`of_version`](Self::of_version) with
-    /// [`Version::LATEST`].
-    #[must_use]
-    pub fn new(kind: Kind, seed: u64) -> Self {
-        Self::of_version(Version::V1, kind, seed)
-    }
-
     /// Returns the question of a seed. It is the same on every platform.
     #[must_use]
     pub fn of_version(version: Version, kind: Kind, seed: u64) -> Self {

@@ -15,7 +15,7 @@ use crate::model::command::Command;
 use crate::model::naming::Naming;
 use crate::model::op::Op;
 use crate::model::order::Order;
-use crate::model::request::{Request, RequestId};
+use crate::model::request::RequestId;
 use crate::model::text::shorten;
 pub use crate::model::text::{commas, count, list, seconds, thousands};
 use crate::model::trace::{Record, RecordId, TraceEvent};
@@ -95,21 +95,6 @@ pub fn asked(op: &Op) -> String {
         Op::Increment { .. } => format!("add {op}"),
         Op::Get { .. } | Op::Delete { .. } | Op::Read { .. } => op.to_string(),
     }
-}
-
-/// Replaces the numbers of requests in `text` with descriptions: `R3` becomes `C5’s “read k1”`.
-#[must_use]
-#[deprecated(since = "0.1.4", note = "use `violation_after`, which does not mistake a key such as R3 for a request")]
-pub fn with_requests(text: &str, requests: &[Request]) -> String {
-    let named = |word: &str| {
-        let number = word.strip_prefix('R')?;
-        let digits = number.trim_end_matches([',', ';', '.']);
-        let id = RequestId(digits.parse().ok()?);
-        let request = requests.iter().find(|request| request.id == id)?;
-        Some(format!("{}’s “{}”{}", request.client, asked(&request.op), &number[digits.len()..]))
-    };
-    let words: Vec<String> = text.split(' ').map(|word| named(word).unwrap_or_else(|| word.to_string())).collect();
-    words.join(" ")
 }
 
 /// Describes the violation that `world` found after the record `after`, which is its

@@ -68,7 +68,7 @@ pub use self::answer::{
 pub(crate) use self::board::id_of;
 pub use self::board::{Board, Entry, INDEX_MAX, LINES_MAX, Line, Members, SERVERS_MAX, Server, Status, TERM_MAX};
 use self::commitment::Commitments;
-pub use self::copy::{Form, Topic};
+pub use self::copy::Form;
 use self::elections::Electorate;
 pub use self::examples::{EXAMPLES, Example};
 use self::futures::Futures;

@@ -24,17 +24,12 @@ const LENGTH_MAX: u64 = 40;
 
 impl Board {
     /// Returns the voters at the current moment. Messages under way are lost, and unfinished writes are complete.
+    /// The board keeps the changed rules if all servers share them and a text can state them.
     ///
     /// # Errors
     ///
     /// If the cluster exceeds a limit of the board.
     pub fn of_moment(timeline: &Timeline) -> Result<Self, ReadError> {
-        Self::of_moment_under(timeline, Mistakes::NONE)
-    }
-
-    /// Like [`of_moment`](Self::of_moment), but keeps the changed rules if all servers share them and a text can state them.
-    #[doc(hidden)]
-    pub fn of_moment_with_rules(timeline: &Timeline) -> Result<Self, ReadError> {
         let mut rules = timeline.world().servers().iter().map(|server| server.config.settings().mistakes);
         let first = rules.next().unwrap_or_default();
         let read_back =
@@ -107,7 +102,7 @@ impl Decision {
 
         let mut timeline = Timeline::replay(self.with_rule.clone()).ok()?;
         timeline.seek(self.before.now);
-        Some(Board::of_moment(&timeline).ok()?.logs_text())
+        Some(Board::of_moment_under(&timeline, Mistakes::NONE).ok()?.logs_text())
     }
 }
 

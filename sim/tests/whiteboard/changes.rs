@@ -205,7 +205,7 @@ fn the_lab_keeps_the_changed_quorums_and_counts_by_them() {
     assert_eq!((view.servers[0].commit.0, timeline.world().leader()), (2, Some(NodeId(1))));
     assert!(view.servers[2].term.0 > 1 && view.violations.is_empty());
 
-    let back = Board::of_moment_with_rules(&timeline).expect("a board");
+    let back = Board::of_moment(&timeline).expect("a board");
     assert_eq!(Ok(back.changes), read("votes to win: 4; copies to commit: 2"));
 }
 
@@ -219,7 +219,7 @@ fn a_stored_link_keeps_its_changed_rules() {
     let mut timeline = Timeline::replay(shared.run).expect("a valid run");
     timeline.seek(shared.at.expect("a moment"));
 
-    let board = Board::of_moment_with_rules(&timeline).expect("a board");
+    let board = Board::of_moment(&timeline).expect("a board");
     assert_eq!(Ok(board.changes), read("votes to win: 4; copies to commit: 2; voters compare: length"));
     assert_eq!(timeline.hash().to_string(), "e88a20a4a21a000c", "the hash of the same run in WebAssembly");
 }

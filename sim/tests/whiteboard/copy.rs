@@ -1,7 +1,7 @@
 //! Markdown, Mermaid and SVG.
 
 use raftarium_sim::core::{EntryId, LogIndex, Term};
-use raftarium_sim::whiteboard::{EXAMPLES, Form, Subject, Topic, read};
+use raftarium_sim::whiteboard::{EXAMPLES, Form, Subject, read};
 
 use super::{logs, whiteboard};
 
@@ -9,14 +9,18 @@ const HOSTILE: &str = "Why <script>?\u{1b}[2J\n<b>: 1\na<i>&x: 1(<u>) 1\nend; x:
 
 #[test]
 fn pasted_markdown_gives_the_same_run() {
-    let topics = [Topic::All, Topic::Origin, Topic::Elections, Topic::Entry(EntryId::new(LogIndex(1), Term(1)))];
-    for (example, topic) in EXAMPLES.iter().zip(topics.iter().cycle()) {
+    let subjects =
+        [Subject::All, Subject::Origin, Subject::Elections, Subject::Entry(EntryId::new(LogIndex(1), Term(1)))];
+    for (example, subject) in EXAMPLES.iter().zip(subjects.iter().cycle()) {
         let board = whiteboard(example.text);
-        let markdown = board.to_markdown(*topic, Some("https://example.org/#whiteboard"));
+        let markdown = board.write(*subject, Form::Markdown { link: Some("https://example.org/#whiteboard") });
 
         for pasted in [markdown.clone(), format!("Thanks!\r\n\r\n> {}", markdown.replace('\n', "\r\n> "))] {
             let again = whiteboard(&pasted);
-            assert_eq!(again.to_markdown(*topic, Some("https://example.org/#whiteboard")), markdown);
+            assert_eq!(
+                again.write(*subject, Form::Markdown { link: Some("https://example.org/#whiteboard") }),
+                markdown
+            );
             assert_eq!(logs(&again.answer()), logs(&board.answer()));
         }
     }
@@ -24,7 +28,8 @@ fn pasted_markdown_gives_the_same_run() {
 
 #[test]
 fn the_answer_about_an_entry_has_both_runs() {
-    let markdown = whiteboard(EXAMPLES[0].text).to_markdown(Topic::Entry(EntryId::new(LogIndex(2), Term(2))), None);
+    let markdown = whiteboard(EXAMPLES[0].text)
+        .write(Subject::Entry(EntryId::new(LogIndex(2), Term(2))), Form::Markdown { link: None });
     for words in [
         "is on a majority, and can still be lost",
         "S5 wins with S2 S3; S5 replicates to all.",
@@ -144,7 +149,7 @@ fn names_commands_and_notes_stay_text() {
         ["a<i>&x", "end; x", "B"]
     );
 
-    let markdown = board.to_markdown(Topic::All, None);
+    let markdown = board.write(Subject::All, Form::Markdown { link: None });
     let outside_blocks: String = markdown
         .split("```\n")
         .map(|part| part.split("```raft").next().unwrap_or_default().split("```text").next().unwrap_or_default())
@@ -157,7 +162,7 @@ fn names_commands_and_notes_stay_text() {
 
     assert!(!board.to_mermaid().replace("<br/>", " ").contains(['<', '"', '%', '`']));
     assert!(board.to_svg().contains("a&lt;i&gt;&amp;x") && !board.to_svg().contains("<u>"));
-    assert!(!board.to_text(Topic::All).contains(['\u{1b}', '\u{202e}']));
+    assert!(!board.write(Subject::All, Form::Plain).contains(['\u{1b}', '\u{202e}']));
 }
 
 /// Returns the captions of a board's strip, and the indexes that its last picture marks as harmed on any server.

@@ -1,7 +1,7 @@
 //! Every sentence calls the servers by the names on the board.
 
 use raftarium_kit::Random;
-use raftarium_sim::whiteboard::{Outcome, Topic};
+use raftarium_sim::whiteboard::{Form, Outcome, Subject};
 
 use super::{random_logs, whiteboard};
 
@@ -25,7 +25,12 @@ fn unaligned(text: &str) -> String {
 /// Returns the whole answer, and its copies in prose.
 fn told(board: &str) -> String {
     let board = whiteboard(board);
-    format!("{:#?}\n{}\n{}", board.answer(), board.to_markdown(Topic::All, None), board.to_text(Topic::All))
+    format!(
+        "{:#?}\n{}\n{}",
+        board.answer(),
+        board.write(Subject::All, Form::Markdown { link: None }),
+        board.write(Subject::All, Form::Plain)
+    )
 }
 
 fn check(board: &str) -> String {

@@ -1,6 +1,6 @@
 //! Public questions about Raft. The copied text must contain the answer and its reason.
 
-use raftarium_sim::whiteboard::{EXAMPLES, Outcome, Topic};
+use raftarium_sim::whiteboard::{EXAMPLES, Form, Outcome, Subject};
 
 use super::whiteboard;
 
@@ -43,7 +43,7 @@ fn the_copied_text_has_the_answer_and_its_reason() {
     ];
     for (name, phrases) in questions {
         let example = EXAMPLES.iter().find(|example| example.name == name).expect("an example");
-        let markdown = whiteboard(example.text).to_markdown(Topic::All, None);
+        let markdown = whiteboard(example.text).write(Subject::All, Form::Markdown { link: None });
         phrases.iter().for_each(|phrase| assert!(markdown.contains(phrase), "{name} lacks “{phrase}”:\n{markdown}"));
     }
 }
@@ -141,7 +141,7 @@ fn each_copy_of_a_committed_entry_is_committed_before_any_run() {
 #[test]
 fn a_lost_disk_can_cost_a_committed_entry() {
     let steps = "S1 crashes\nS2 loses its disk\nS3 wins\nS3 appends y=1\nS1 restarts\nS3 replicates to all";
-    let text = whiteboard(&format!("S1: 1 1 2\nS2: 1 1 2\nS3: 1 1\n{steps}")).to_text(Topic::All);
+    let text = whiteboard(&format!("S1: 1 1 2\nS2: 1 1 2\nS3: 1 1\n{steps}")).write(Subject::All, Form::Plain);
     assert!(
         text.contains("No server has entry 3 of term 2 any more. After the loss of a disk")
             && !text.contains("never committed")

@@ -1,7 +1,7 @@
 //! The reader, with texts as people write them and with damaged ones.
 
 use raftarium_kit::{Part, Random, test_in_two_parts};
-use raftarium_sim::whiteboard::{Board, EXAMPLES, Topic, Whiteboard, read, upgrade};
+use raftarium_sim::whiteboard::{Board, EXAMPLES, Form, Subject, Whiteboard, read, upgrade};
 
 /// Each case has a text, a line `=>`, and the board or the error. A line `@@` separates the cases.
 const CASES: &str = include_str!("reading.txt");
@@ -172,7 +172,11 @@ fn no_text_makes_the_reader_panic_and_each_board_reads_back(part: Part) {
         assert_eq!((again.changes, again.unread), (board.changes, Vec::new()), "RAFTARIUM_SEEDS={seed}\n{text}");
         if seed % 16 == 0 {
             let whiteboard = Whiteboard::new(board);
-            let outputs = [whiteboard.to_markdown(Topic::All, None), whiteboard.to_mermaid(), whiteboard.to_svg()];
+            let outputs = [
+                whiteboard.write(Subject::All, Form::Markdown { link: None }),
+                whiteboard.to_mermaid(),
+                whiteboard.to_svg(),
+            ];
             assert!(
                 outputs.iter().all(|output| !output.contains(|letter: char| letter.is_control() && letter != '\n'))
             );

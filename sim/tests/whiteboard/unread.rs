@@ -2,7 +2,7 @@
 
 use raftarium_kit::{Part, Random, test_in_two_parts};
 use raftarium_sim::outlook::Fate;
-use raftarium_sim::whiteboard::{Board, EXAMPLES, Topic, Whiteboard, read, upgrade};
+use raftarium_sim::whiteboard::{Board, EXAMPLES, Form, Subject, Whiteboard, read, upgrade};
 
 const LOGS: &str = "S1: 1 leader\nS2: 1\nS3: 1\n";
 
@@ -369,6 +369,6 @@ fn old_and_new_markdown_pastes_back() {
     assert_eq!(steps(&board(&old)), ["S1 appends \"hello world\""]);
 
     let new = board(&format!("5 servers\n{LOGS}votes to win: 2\npartition S1\nS1 appends hello world\nheal"));
-    let pasted = board(&Whiteboard::new(new.clone()).to_markdown(Topic::All, None));
+    let pasted = board(&Whiteboard::new(new.clone()).write(Subject::All, Form::Markdown { link: None }));
     assert_eq!((pasted.to_string(), pasted.unread.len()), (new.to_string(), 1));
 }

@@ -7,7 +7,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, LogIndex};
+use raftarium_core::LogIndex;
 
 use super::page::{Form, Page};
 use crate::model::text::{count, list};
@@ -23,44 +23,7 @@ use crate::whiteboard::{Whiteboard, read};
 /// The most steps that a short answer explains. Each takes about 30 words.
 const KEY_STEPS_MAX: usize = 3;
 
-/// The part of the answers that a text contains. [`Subject`] has more choices.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Topic {
-    /// All three answers.
-    #[default]
-    All,
-    /// Who can win.
-    Elections,
-    /// The fate of one entry, with the steps that prove it.
-    Entry(EntryId),
-    /// Whether the logs can arise.
-    Origin,
-}
-
-impl From<Topic> for Subject {
-    fn from(topic: Topic) -> Self {
-        match topic {
-            Topic::All => Self::All,
-            Topic::Elections => Self::Elections,
-            Topic::Entry(entry) => Self::Entry(entry),
-            Topic::Origin => Self::Origin,
-        }
-    }
-}
-
 impl Whiteboard {
-    /// Returns an [answer](Self::write) as Markdown. `link` is the address of the board on a page.
-    #[must_use]
-    pub fn to_markdown(&self, topic: Topic, link: Option<&str>) -> String {
-        self.write(topic.into(), Form::Markdown { link })
-    }
-
-    /// Returns an [answer](Self::write) as plain text, with one line for each paragraph.
-    #[must_use]
-    pub fn to_text(&self, topic: Topic) -> String {
-        self.write(topic.into(), Form::Plain)
-    }
-
     /// Returns the verdict about a subject, its reason, and the board up to the current step.
     ///
     /// ```

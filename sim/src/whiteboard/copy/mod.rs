@@ -12,7 +12,6 @@ use alloc::format;
 use alloc::string::String;
 
 use super::board::Line;
-pub use markdown::Topic;
 pub use page::Form;
 
 /// Returns the words of a line for a picture, in which an unread line must not look like a step.

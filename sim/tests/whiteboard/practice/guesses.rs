@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use raftarium_sim::practice::{Kind, Misconception, Picks, Question, Row};
+use raftarium_sim::practice::{Kind, Misconception, Picks, Question, Row, Version};
 
 use super::{EACH, terms};
 
@@ -76,7 +76,7 @@ fn guesses(question: &Question) -> Vec<(&'static str, Picks)> {
 fn no_fixed_guess_is_clearly_better_than_chance() {
     let mut better = Vec::new();
     for kind in Kind::ALL {
-        let questions = Vec::from_iter((0..EACH).map(|seed| Question::new(kind, seed)));
+        let questions = Vec::from_iter((0..EACH).map(|seed| Question::of_version(Version::V1, kind, seed)));
         let (mut hits, mut answers) = (BTreeMap::<_, u32>::new(), BTreeMap::<_, u32>::new());
         let mut fooled = BTreeMap::<Misconception, u32>::new();
         for question in &questions {

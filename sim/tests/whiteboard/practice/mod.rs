@@ -55,7 +55,7 @@ fn assert_pinned(question: fn(Kind, u64) -> Question, pinned: &str) {
 
 #[test]
 fn the_questions_of_version_1_stay_the_same() {
-    assert_pinned(Question::new, include_str!("version-1.txt"));
+    assert_pinned(|kind, seed| Question::of_version(Version::V1, kind, seed), include_str!("version-1.txt"));
 }
 
 #[test]
@@ -83,9 +83,9 @@ fn questions_about_votes_state_the_rule_of_the_lab() {
     let vote = Event::VoteGranted { to: candidate, term: Term(1) };
     let shared = rule(&vote, &Reason::Logs { candidate, theirs: EntryId::ZERO, own: EntryId::ZERO });
 
-    let mut receivers = (0..EACH).map(|seed| Question::new(Kind::Receiver, seed));
+    let mut receivers = (0..EACH).map(|seed| Question::of_version(Version::V1, Kind::Receiver, seed));
     let voters = receivers.find(|question| question.text.contains("vote")).expect("a question about votes");
-    for question in [Question::new(Kind::Winners, 1), voters] {
+    for question in [Question::of_version(Version::V1, Kind::Winners, 1), voters] {
         assert!(question.rule.contains(shared.trim_end_matches('.')), "{}", question.rule);
     }
 }

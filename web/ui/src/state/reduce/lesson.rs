@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::core::Instant;
+use raftarium_sim::core::{Instant, Mistakes};
 use raftarium_sim::gallery::markup::plain;
 use raftarium_sim::gallery::{Beat, Lesson, LessonKind};
 use raftarium_sim::stage::pace::Caption;
@@ -170,6 +170,8 @@ fn warning(lesson: &Lesson) -> Option<String> {
         return None;
     }
 
-    let board = Board::of_moment(&Timeline::new(lesson.run.setup.clone()).ok()?).ok()?;
+    // The warning is about Raft's own rules, even if the lesson changes them.
+    let mut board = Board::of_moment(&Timeline::new(lesson.run.setup.clone()).ok()?).ok()?;
+    board.changes = Mistakes::NONE;
     board.flaw().map(|flaw| format!("These logs can't arise. {flaw}"))
 }

@@ -55,7 +55,7 @@ impl State {
 
     fn take_moment(&mut self, entry: Option<EntryId>) {
         let shown = self.shown();
-        let board = match Board::of_moment_with_rules(&shown.run.timeline.borrow()) {
+        let board = match Board::of_moment(&shown.run.timeline.borrow()) {
             Ok(board) => board,
             Err(error) => return self.show_notice(About::Command, error.to_string()),
         };

@@ -1,5 +1,5 @@
 use raftarium_sim::core::{LogIndex, Term};
-use raftarium_sim::whiteboard::{EXAMPLES, Status, Topic, Whiteboard};
+use raftarium_sim::whiteboard::{EXAMPLES, Form, Status, Subject, Whiteboard};
 
 use super::*;
 use crate::fixture::{after, at, start};
@@ -60,7 +60,8 @@ fn bad_addresses_get_a_message() {
 #[test]
 fn our_own_markdown_becomes_two_fields() {
     let draft = Draft::of(&format!("{THREE}\n\nC wins"));
-    let markdown = Whiteboard::new(draft.read().expect("a board")).to_markdown(Topic::All, Some("https://a.example/"));
+    let markdown = Whiteboard::new(draft.read().expect("a board"))
+        .write(Subject::All, Form::Markdown { link: Some("https://a.example/") });
     assert_eq!(Draft::of(&markdown), draft);
 }
 

@@ -92,7 +92,7 @@ fn the_address_has_the_question() {
 fn an_old_link_keeps_its_question_and_the_next_question_has_the_latest_version() {
     let route = Route::of_intact("#practice=1.safe.42&only");
     let mut practice = Practice::from_route(&route).expect("a practice link").expect("a valid link");
-    assert_eq!(*practice.question, Question::new(Kind::Safe, 42));
+    assert_eq!(*practice.question, Question::of_version(Version::V1, Kind::Safe, 42));
 
     practice.apply(&Next);
     practice.apply(&Next);
