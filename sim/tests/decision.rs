@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::time::Duration;
 
-use raftarium_sim::core::{EntryId, Event, Instant, NodeId, Role, VoteRefusal, random};
-use raftarium_sim::levels::{Compared, Count, Decision, Level, Move, Moves, TimedMove, entry_at, receipts, torn};
+use raftarium_sim::core::{EntryId, Event, Instant, NodeId, Reason, Role, Share, Skipped, VoteRefusal, random};
+use raftarium_sim::levels::{
+    Compared, Decision, Level, Move, Moves, TimedMove, entry_at, receipts, simple_majority, torn,
+};
 use raftarium_sim::{Command, Driver, PacketKind, Run, ServerView, TraceEvent, View, whiteboard};
 
 /// The number of random attacks on each level.
@@ -130,62 +132,62 @@ fn check_values(decision: &Decision, without: &Played, with: &Played) {
         assert!(has(was, entry) && was.role == Some(Role::Leader));
         assert!(wrong.commit == entry.index && right.commit < entry.index);
     };
-    let check_copies = |entry: EntryId, copies: &Count| {
+    let check_copies = |entry: EntryId, copies: &Share| {
         // Further replies can arrive in the same microsecond. The rule has not counted them.
         let is_commit = |it: &TraceEvent| matches!(it, TraceEvent::Node { event: Event::Committed { .. }, .. });
         let afterwards = without.events.iter().skip_while(|it| !is_commit(it));
         let late = afterwards.filter(|it| matches!(it, TraceEvent::Node { event: Event::Matched { matched, .. }, .. } if *matched >= entry.index));
         let known = wrong.followers.iter().filter(|follower| follower.matched >= entry.index).count() - late.count();
-        assert_eq!((copies.counted.len(), &copies.voters[..]), (known + 1, was.membership.voters()));
-        assert!(copies.counted.iter().all(|id| has(server(before, *id), entry)));
+        assert_eq!((copies.servers.len(), &copies.electorate[..]), (known + 1, was.membership.voters()));
+        assert!(copies.servers.iter().all(|id| has(server(before, *id), entry)));
     };
-    let check_election = |term, votes: &Count| {
+    let check_election = |term, votes: &Share| {
         assert_eq!((was.term, wrong.role, right.role), (term, Some(Role::Leader), Some(Role::Candidate)));
-        let granted = right.votes.iter().filter(|vote| vote.granted && votes.voters.contains(&vote.from));
-        assert_eq!(Vec::from_iter(granted.map(|vote| vote.from)), votes.counted);
-        assert_eq!(right.membership.voters(), votes.voters);
+        let granted = right.votes.iter().filter(|vote| vote.granted && votes.electorate.contains(&vote.from));
+        assert_eq!(Vec::from_iter(granted.map(|vote| vote.from)), votes.servers);
+        assert_eq!(right.membership.voters(), votes.electorate);
         assert!(!votes.is_majority());
     };
 
     match &decision.compared {
-        Compared::Copies { entry, copies } => {
+        Compared::Forbidden { reason: Reason::Copies { entry, copies, .. }, .. } if !copies.is_majority() => {
             check_commit(*entry);
             check_copies(*entry, copies);
-            assert!(!copies.is_majority());
         }
-        Compared::Votes { term, votes } => check_election(*term, votes),
-        Compared::Members { term, old, new } => {
-            check_election(*term, new);
-            assert!(old.is_majority() && old.voters == was.membership.voters());
-            assert!(old.counted.iter().all(|voter| server(before, *voter).vote == Some(id)));
+        Compared::Forbidden { term, reason: Reason::Votes { votes } } => check_election(*term, votes),
+        Compared::Skipped(Skipped::Members { term, applied, logged }) => {
+            let old = simple_majority(applied);
+            check_election(*term, &simple_majority(logged));
+            assert!(old.is_majority() && old.electorate == was.membership.voters());
+            assert!(old.servers.iter().all(|voter| server(before, *voter).vote == Some(id)));
         }
-        &Compared::Previous { leader, theirs, ours, ref entries } => {
+        &Compared::Skipped(Skipped::Previous { leader, theirs, own: ours, ref entries }) => {
             assert!(has(was, ours) && has(server(before, leader), theirs));
             assert!(ours.index == theirs.index && ours.term != theirs.term);
             assert!(has(wrong, ours) && entries.iter().all(|entry| has(wrong, *entry)));
             assert!(with.reports(|event| matches!(event, Event::AppendRefused { prev, .. } if *prev == theirs)));
             assert_eq!(last(right), last(was));
         }
-        &Compared::Logs { candidate, term, theirs, ours } => {
+        &Compared::Forbidden { term, reason: Reason::Logs { candidate, theirs, own: ours } } => {
             assert_eq!((theirs, ours), (last(server(before, candidate)), last(was)));
             assert_eq!((wrong.term, wrong.vote, right.vote), (term, Some(candidate), None));
             let reason = VoteRefusal::LogBehind { candidate: theirs, ours };
             assert!(with.reports(|event| *event == Event::VoteRefused { to: candidate, reason }));
         }
-        &Compared::Terms { leader, theirs, ours, ref entries, replaces } => {
+        &Compared::Skipped(Skipped::Term { leader, theirs, own: ours, ref entries }) => {
             assert!(theirs < ours && ours == was.term && wrong.leader == Some(leader));
             assert!(with.reports(|event| *event == Event::StaleIgnored { from: leader, term: theirs }));
             assert_eq!(last(right), last(was));
-            let replaced = was.log.iter().find(|entry| !has(wrong, entry.id));
-            assert_eq!(replaced.map(|entry| entry.id.index), replaces);
-            assert!(replaces.is_none() || entries.iter().all(|entry| has(wrong, *entry)));
+            let keeps_its_log = was.log.iter().all(|entry| has(wrong, entry.id));
+            assert!(keeps_its_log || entries.iter().all(|entry| has(wrong, *entry)));
         }
-        Compared::EntryTerm { entry, term, copies } => {
+        Compared::Forbidden { reason: Reason::Copies { entry, term, copies }, .. } => {
             check_commit(*entry);
             check_copies(*entry, copies);
-            assert!(entry.term < *term && *term == was.term && copies.is_majority());
+            assert!(entry.term < *term && *term == was.term);
         }
-        &Compared::Disk { leader, memory, disk } => {
+        Compared::Forbidden { reason, .. } => panic!("{reason:?} forbids nothing"),
+        &Compared::Skipped(Skipped::Disk { leader, memory, disk }) => {
             assert!(has(wrong, memory) && disk < memory.index);
             assert!(wrong.log.iter().all(|entry| entry.durable == (entry.id.index <= disk)));
             match leader {
@@ -244,6 +246,20 @@ fn try_attack(level: &Level, moves: &Moves) -> Option<bool> {
     Some(decision.is_some())
 }
 
+fn broken_rule(compared: &Compared) -> &'static str {
+    match compared {
+        Compared::Forbidden { reason: Reason::Copies { copies, .. }, .. } if copies.is_majority() => "entry's term",
+        Compared::Forbidden { reason: Reason::Copies { .. }, .. } => "copies",
+        Compared::Forbidden { reason: Reason::Votes { .. }, .. } => "votes",
+        Compared::Forbidden { .. } => "logs",
+        Compared::Skipped(Skipped::Term { .. }) => "leader's term",
+        Compared::Skipped(Skipped::Previous { .. }) => "previous entry",
+        Compared::Skipped(Skipped::Disk { .. }) => "disk",
+        Compared::Skipped(Skipped::Members { .. }) => "members",
+        Compared::Request { .. } => "request",
+    }
+}
+
 #[test]
 fn each_solution_has_a_decision_of_its_own_kind() {
     let mut kinds = Vec::new();
@@ -251,7 +267,7 @@ fn each_solution_has_a_decision_of_its_own_kind() {
         assert_eq!(try_attack(&level, &level.solution), Some(true), "{}", level.title);
 
         let decision = Decision::of_attack(&level, &level.solution).expect("a decision");
-        let kind = std::mem::discriminant(&decision.compared);
+        let kind = broken_rule(&decision.compared);
         assert!(!kinds.contains(&kind), "{}", level.title);
         kinds.push(kind);
 
@@ -299,7 +315,10 @@ fn a_leader_that_counts_its_own_memory_is_the_server_that_decides() {
     assert_eq!(try_attack(level, &moves), Some(true));
 
     let decision = Decision::of_attack(level, &moves).expect("a decision");
-    assert!(decision.server == NodeId(1) && matches!(decision.compared, Compared::Disk { leader: None, .. }));
+    assert!(
+        decision.server == NodeId(1)
+            && matches!(decision.compared, Compared::Skipped(Skipped::Disk { leader: None, .. }))
+    );
 }
 
 #[test]

@@ -19,7 +19,7 @@ use raftarium_core::Instant;
 use serde::{Deserialize, Serialize};
 
 pub use crate::world::view::entry_at;
-pub use decision::{Compared, Count, Decision, Stake};
+pub use decision::{Compared, Decision, Stake, simple_majority};
 pub use defence::{Breach, Defence};
 pub use file::{Habit, LevelError};
 pub use moves::{Move, Moves, MovesError, TimedMove};

@@ -4,6 +4,8 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+#[cfg(feature = "lessons")]
+use raftarium_core::Skipped;
 use raftarium_core::{EntryId, LogIndex, Mistakes, Role};
 
 use super::board::{Board, Entry, INDEX_MAX, Members, SERVERS_MAX, Server, Status, TERM_MAX, id_of};
@@ -96,7 +98,10 @@ impl Decision {
     /// that a whiteboard doesn't have.
     #[must_use]
     pub fn whiteboard(&self) -> Option<String> {
-        if matches!(self.compared, Compared::Disk { .. } | Compared::Request { .. } | Compared::Members { .. }) {
+        if matches!(
+            self.compared,
+            Compared::Skipped(Skipped::Disk { .. } | Skipped::Members { .. }) | Compared::Request { .. }
+        ) {
             return None;
         }
 

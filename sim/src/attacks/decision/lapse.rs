@@ -9,9 +9,9 @@
 use alloc::format;
 use alloc::vec::Vec;
 
-use raftarium_core::{Event, Instant, LogIndex, NodeId, Skipped};
+use raftarium_core::{Event, Instant, NodeId};
 
-use super::compared::{Compared, Count};
+use super::compared::Compared;
 use crate::model::kv::Repeat;
 use crate::model::reason::{Decision, Reason, breaks_rule};
 use crate::model::trace::{Record, TraceEvent};
@@ -24,6 +24,8 @@ pub(super) struct Lapse {
     pub(super) at: Instant,
     pub(super) server: NodeId,
     pub(super) compared: Compared,
+    /// Whether the server deletes entries of its log in this moment.
+    pub(super) deletes: bool,
 }
 
 /// Plays up to and including `limit`, and returns the lapses in order.
@@ -33,7 +35,7 @@ pub(super) fn lapses_until(driver: &mut Driver, limit: Instant) -> Vec<Lapse> {
         let at = driver.world().now();
         for server in driver.world().servers() {
             if let Some(compared) = moment.lapse_of(server.id) {
-                lapses.push(Lapse { at, server: server.id, compared });
+                lapses.push(Lapse { at, server: server.id, compared, deletes: moment.deletes(server.id) });
             }
         }
     }
@@ -69,7 +71,7 @@ impl SimultaneousReports {
         }
 
         self.skips.iter().filter(|skip| skip.server == server).find_map(|skip| match skip.check.clone() {
-            SkippedBy::Node(skipped) => Some(self.skipped(server, skipped)),
+            SkippedBy::Node(skipped) => Some(Compared::Skipped(skipped)),
             SkippedBy::StateMachine(repeat) => repeated(repeat),
         })
     }
@@ -82,43 +84,19 @@ impl SimultaneousReports {
             return None;
         }
 
-        match (event, &decision.reason) {
-            (&Event::VoteGranted { term, .. }, &Reason::Logs { candidate, theirs, own }) => {
-                Some(Compared::Logs { candidate, term, theirs, ours: own })
+        let term = match (event, &decision.reason) {
+            (Event::VoteGranted { term, .. } | Event::BecameLeader { term }, _) | (_, Reason::Copies { term, .. }) => {
+                *term
             }
-            (&Event::BecameLeader { term }, Reason::Votes { votes }) => {
-                Some(Compared::Votes { term, votes: Count::of(votes) })
-            }
-            (_, Reason::Copies { entry, term, copies }) if copies.is_majority() => {
-                Some(Compared::EntryTerm { entry: *entry, term: *term, copies: Count::of(copies) })
-            }
-            (_, Reason::Copies { entry, copies, .. }) => {
-                Some(Compared::Copies { entry: *entry, copies: Count::of(copies) })
-            }
-            _ => None,
-        }
+            _ => return None,
+        };
+        Some(Compared::Forbidden { term, reason: decision.reason.clone() })
     }
 
-    fn skipped(&self, server: NodeId, skipped: Skipped) -> Compared {
-        match skipped {
-            Skipped::Term { leader, theirs, own, entries } => {
-                Compared::Terms { leader, theirs, ours: own, entries, replaces: self.first_deleted(server) }
-            }
-            Skipped::Previous { leader, theirs, own, entries } => {
-                Compared::Previous { leader, theirs, ours: own, entries }
-            }
-            Skipped::Disk { leader, memory, disk } => Compared::Disk { leader, memory, disk },
-            Skipped::Members { term, applied, logged } => {
-                Compared::Members { term, old: Count::of(&applied), new: Count::of(&logged) }
-            }
-        }
-    }
-
-    fn first_deleted(&self, by: NodeId) -> Option<LogIndex> {
-        self.records.iter().find_map(|record| match record.what {
-            TraceEvent::Node { server, event: Event::Truncated { first, .. } } if server == by => Some(first),
-            _ => None,
-        })
+    fn deletes(&self, id: NodeId) -> bool {
+        self.records.iter().any(
+            |record| matches!(record.what, TraceEvent::Node { server, event: Event::Truncated { .. } } if server == id),
+        )
     }
 }
 

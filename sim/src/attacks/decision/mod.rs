@@ -15,9 +15,9 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::time::Duration;
 
-use raftarium_core::{EntryId, Instant, Mistakes, NodeId, Role};
+use raftarium_core::{EntryId, Instant, Mistakes, NodeId, Reason, Role, Skipped};
 
-pub use self::compared::{Compared, Count};
+pub use self::compared::{Compared, simple_majority};
 use self::lapse::{Lapse, lapses_until};
 use super::{Level, Moves, Receipt, Torn, entry_at, is_confirmed, receipts, torn};
 use crate::model::command::{Command, Timed};
@@ -132,7 +132,7 @@ impl Decision {
         }
 
         let stake = end.stake(lapse, &outcome);
-        let Lapse { at, server, compared } = lapse.clone();
+        let Lapse { at, server, compared, .. } = lapse.clone();
         Some(Self { at, server, compared, before, with_rule, until, damage: end.damage.clone(), stake })
     }
 }
@@ -161,12 +161,14 @@ impl DamagedRun {
         let leads = |id, term| server(id).is_some_and(|server| server.leader == Some(id) && server.term == term);
 
         match lapse.compared {
-            Compared::Copies { entry, .. } | Compared::EntryTerm { entry, .. } => self.is_damaged(entry),
-            Compared::Votes { term, .. } | Compared::Members { term, .. } => leads(lapse.server, term),
-            Compared::Logs { candidate, term, .. } => leads(candidate, term),
-            Compared::Previous { ours, .. } => has(ours),
-            Compared::Terms { replaces, .. } => replaces.is_some(),
-            Compared::Disk { memory, .. } => !has(memory),
+            Compared::Forbidden { reason: Reason::Copies { entry, .. }, .. } => self.is_damaged(entry),
+            Compared::Forbidden { term, reason: Reason::Logs { candidate, .. } } => leads(candidate, term),
+            Compared::Forbidden { term, .. } | Compared::Skipped(Skipped::Members { term, .. }) => {
+                leads(lapse.server, term)
+            }
+            Compared::Skipped(Skipped::Previous { own, .. }) => has(own),
+            Compared::Skipped(Skipped::Term { .. }) => lapse.deletes,
+            Compared::Skipped(Skipped::Disk { memory, .. }) => !has(memory),
             Compared::Request { .. } => true,
         }
     }

@@ -4,8 +4,8 @@
 //!
 //! Red comes only from the [`Harm`], and a ring only from the displayed step of the decision.
 
-use raftarium_sim::core::{EntryId, LogIndex, NodeId};
-use raftarium_sim::levels::{self, Compared, Receipt, entry_at, receipts};
+use raftarium_sim::core::{EntryId, LogIndex, NodeId, Reason, Skipped};
+use raftarium_sim::levels::{self, Compared, Receipt, entry_at, receipts, simple_majority};
 use raftarium_sim::notation::{Cell, Column, Commitment, Deleted, Remark, Row, Tile};
 use raftarium_sim::{EntryView, ServerView, View, World};
 
@@ -203,14 +203,16 @@ fn is_compared(attack: &Attack, owner: &ServerView, entry: EntryId) -> bool {
         }
         (
             StepKind::Check,
-            &Compared::Previous { leader: sender, theirs, ours, .. }
-            | &Compared::Logs { candidate: sender, theirs, ours, .. },
-        ) => owner.id == sender && entry == theirs || is_deciding && entry == ours,
+            &Compared::Skipped(Skipped::Previous { leader: sender, theirs, own, .. })
+            | &Compared::Forbidden { reason: Reason::Logs { candidate: sender, theirs, own }, .. },
+        ) => owner.id == sender && entry == theirs || is_deciding && entry == own,
         (StepKind::Check, &Compared::Request { entry: retry, first, .. }) => {
             is_deciding && [first, retry].contains(&entry)
         }
-        (StepKind::Check, Compared::Copies { entry: counted, copies }) => {
-            entry == *counted && copies.counted.contains(&owner.id)
+        (StepKind::Check, Compared::Forbidden { reason: Reason::Copies { entry: counted, copies, .. }, .. })
+            if !copies.is_majority() =>
+        {
+            entry == *counted && simple_majority(copies).servers.contains(&owner.id)
         }
         (StepKind::Check, other) => is_deciding && other.entry() == Some(entry),
     }

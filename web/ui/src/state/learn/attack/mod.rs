@@ -24,7 +24,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::View;
-use raftarium_sim::core::{Instant, Mistake};
+use raftarium_sim::core::{Instant, Mistake, Reason, Skipped};
 use raftarium_sim::levels::{Compared, Decision, Level, LevelError, Move, Moves, TimedMove, Tools};
 
 use self::damage::Damage;
@@ -301,8 +301,14 @@ impl Attack {
     /// Returns the logs as a text for the whiteboard, while the displayed step checks a rule about logs.
     pub(crate) fn compared_logs(&self) -> Option<String> {
         let decision = self.decision.as_ref()?;
-        let is_about_logs =
-            matches!(decision.compared, Compared::Previous { .. } | Compared::Logs { .. } | Compared::EntryTerm { .. });
+        let is_about_logs = match &decision.compared {
+            Compared::Skipped(Skipped::Previous { .. }) | Compared::Forbidden { reason: Reason::Logs { .. }, .. } => {
+                true
+            }
+            // With a majority of copies, the rule compares the entry's term.
+            Compared::Forbidden { reason: Reason::Copies { copies, .. }, .. } => copies.is_majority(),
+            _ => false,
+        };
         if is_about_logs && self.shown_step()?.kind == StepKind::Check { decision.whiteboard() } else { None }
     }
 

@@ -3,8 +3,8 @@
 //! People win in many ways, so a step that depends on the way first checks its claim, and is left out otherwise.
 
 use raftarium_sim::core::sessions::Sequence;
-use raftarium_sim::core::{EntryId, LogIndex, NodeId, Term};
-use raftarium_sim::levels::{Compared, Count};
+use raftarium_sim::core::{EntryId, LogIndex, NodeId, Reason, Share, Skipped, Term};
+use raftarium_sim::levels::{Compared, simple_majority};
 
 use super::StepKind::{Check, Danger, With};
 use super::card::{Actor, Arrow, Card, Value, compare, exchange};
@@ -14,21 +14,37 @@ use crate::widgets::list;
 impl Explainer<'_> {
     pub(super) fn steps(&self) -> Vec<Step> {
         match &self.decision.compared {
-            Compared::Copies { entry, copies } => self.copies(*entry, copies),
-            Compared::Votes { votes, .. } => self.votes(votes),
-            Compared::Previous { leader, theirs, ours, .. } => self.previous(*leader, *theirs, *ours),
-            Compared::Logs { candidate, theirs, ours, .. } => self.last_entries(*candidate, *theirs, *ours),
-            Compared::Terms { leader, theirs, ours, .. } => self.terms(*leader, *theirs, *ours),
-            Compared::EntryTerm { entry, term, .. } => self.earlier_term(*entry, *term),
-            Compared::Disk { leader, memory, disk } => self.disk(*leader, *memory, *disk),
+            Compared::Forbidden { reason, .. } => self.forbidden(reason),
+            Compared::Skipped(skipped) => self.skipped(skipped),
             Compared::Request { number, last, once, .. } => self.request(*number, *last, once),
-            Compared::Members { old, new, .. } => self.members(old, new),
         }
     }
 
-    fn copies(&self, entry: EntryId, copies: &Count) -> Vec<Step> {
+    fn forbidden(&self, reason: &Reason) -> Vec<Step> {
+        match reason {
+            Reason::Copies { entry, term, copies } if copies.is_majority() => self.earlier_term(*entry, *term),
+            Reason::Copies { entry, copies, .. } => self.copies(*entry, &simple_majority(copies)),
+            Reason::Votes { votes } => self.votes(&simple_majority(votes)),
+            Reason::Logs { candidate, theirs, own } => self.last_entries(*candidate, *theirs, *own),
+            // No other reason forbids a vote, a victory or a commit.
+            _ => Vec::new(),
+        }
+    }
+
+    fn skipped(&self, skipped: &Skipped) -> Vec<Step> {
+        match skipped {
+            Skipped::Previous { leader, theirs, own, .. } => self.previous(*leader, *theirs, *own),
+            Skipped::Term { leader, theirs, own, .. } => self.terms(*leader, *theirs, *own),
+            Skipped::Disk { leader, memory, disk } => self.disk(*leader, *memory, *disk),
+            Skipped::Members { applied, logged, .. } => {
+                self.members(&simple_majority(applied), &simple_majority(logged))
+            }
+        }
+    }
+
+    fn copies(&self, entry: EntryId, copies: &Share) -> Vec<Step> {
         let (id, write) = (self.id, self.write(entry));
-        let known = if copies.counted == [id] { "its own copy".to_owned() } else { list(&copies.counted) };
+        let known = if copies.servers == [id] { "its own copy".to_owned() } else { list(&copies.servers) };
         vec![
             Step::new(
                 Check,
@@ -45,16 +61,16 @@ impl Explainer<'_> {
         ]
     }
 
-    fn votes(&self, votes: &Count) -> Vec<Step> {
-        let title = format!("{} has the votes of {}. Are they enough?", self.id, list(&votes.counted));
+    fn votes(&self, votes: &Share) -> Vec<Step> {
+        let title = format!("{} has the votes of {}. Are they enough?", self.id, list(&votes.servers));
         vec![Step::new(Check, title, &self.reason(), too_few("votes", votes)), self.stays_candidate()]
     }
 
-    fn members(&self, old: &Count, new: &Count) -> Vec<Step> {
-        let title = format!("{} has the votes of {}. Whose votes count?", self.id, list(&old.counted));
+    fn members(&self, old: &Share, new: &Share) -> Vec<Step> {
+        let title = format!("{} has the votes of {}. Whose votes count?", self.id, list(&old.servers));
         let body = format!(
             "The newest list of members in the [[log]] is {}. By that list, {}",
-            list(&new.voters),
+            list(&new.electorate),
             self.reason()
         );
         vec![Step::new(Check, title, &body, too_few("votes of members", new)), self.stays_candidate()]
@@ -254,7 +270,7 @@ impl Explainer<'_> {
     }
 }
 
-fn too_few(label: &str, count: &Count) -> Card {
-    let needed = Value::plain(&format!("a majority of {}", count.voters.len()), &count.needed());
-    compare(Value::plain(label, &count.counted.len()), "<", needed)
+fn too_few(label: &str, count: &Share) -> Card {
+    let needed = Value::plain(&format!("a majority of {}", count.voters.all), &count.voters.needed);
+    compare(Value::plain(label, &count.voters.counted), "<", needed)
 }
