@@ -128,7 +128,6 @@ impl Level {
     /// # Errors
     ///
     /// As for [`Level::read`].
-    #[doc(hidden)]
     pub fn read_first_edition(text: &str) -> Result<Option<Self>, LevelError> {
         let mut file: File = serde_json::from_str(text).map_err(wrong)?;
         let Some(FirstEdition { world, steps, clients }) = file.first_edition.take() else { return Ok(None) };

@@ -24,7 +24,6 @@ pub use defence::{Breach, Defence};
 pub use file::{Habit, LevelError};
 pub use moves::{Move, Moves, MovesError, TimedMove};
 pub use receipts::{Receipt, fork, has_write, receipts};
-#[doc(hidden)]
 pub use reserve::Reserve;
 pub use search::{Grid, Position, SEARCH_SERVERS_MAX, Search};
 pub use torn::{Torn, holds, is_confirmed, promise, torn};

@@ -41,6 +41,7 @@ impl World {
     /// Returns the request in an entry. Two entries have the same request if its client has sent it again.
     ///
     /// Returns `None` if no running server has the entry, or if the entry has no request of a session.
+    #[doc(hidden)]
     #[must_use]
     pub fn request_in(&self, entry: EntryId) -> Option<&Request> {
         let logs = self.servers().iter().filter_map(|server| Some(server.node()?.log()));

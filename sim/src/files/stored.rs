@@ -101,6 +101,7 @@ impl Stored {
     /// # Errors
     ///
     /// If the text is neither a run nor a replay file.
+    #[doc(hidden)]
     pub fn from_run_json(text: &str) -> Result<Self, ShareError> {
         Ok(Self { aims: aims::in_json(text), found: Found::in_json(text), ..Shared::from_json(text)?.into() })
     }
@@ -119,6 +120,7 @@ impl Stored {
     /// # Errors
     ///
     /// If the run is too long for a link.
+    #[doc(hidden)]
     pub fn to_checked_link(&self) -> Result<String, ShareError> {
         if self.found.is_none() {
             return self.to_link();
@@ -140,6 +142,7 @@ impl Stored {
 
     /// Whether the data tells anything about the results of the run. Otherwise, [`compare`](Self::compare) always returns
     /// [`Likeness::Unknown`], without a warning.
+    #[doc(hidden)]
     #[must_use]
     pub const fn has_results(&self) -> bool {
         self.found.is_some() || self.is_link && self.shared.until.is_some()
@@ -175,6 +178,7 @@ impl Stored {
     ///
     /// Until the run changes, it keeps its saved results. So a reload or a new link does not lose a warning. A longer check
     /// replaces the results only if `is_same` confirms that [`compare`](Self::compare) returns [`Likeness::Same`].
+    #[doc(hidden)]
     #[must_use]
     pub fn continued(&self, shared: Shared, check: Option<RunCheck>, is_same: impl FnOnce() -> bool) -> Self {
         let is_longer = || check.map(RunCheck::until) > self.check().map(RunCheck::until);

@@ -22,9 +22,7 @@ pub(crate) mod naming;
 pub(crate) mod op;
 pub(crate) mod order;
 pub(crate) mod packet;
-#[doc(hidden)]
 pub mod paper;
-#[doc(hidden)]
 pub mod reason;
 pub(crate) mod request;
 pub(crate) mod rule;

@@ -18,6 +18,7 @@ pub(crate) mod reasons;
 pub mod split_vote;
 #[cfg(test)]
 mod tests;
+#[doc(hidden)]
 pub mod writes;
 
 use alloc::format;

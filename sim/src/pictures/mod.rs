@@ -2,5 +2,4 @@
 
 pub mod chart;
 pub mod notation;
-#[doc(hidden)]
 pub mod stage;

@@ -3,6 +3,7 @@
 mod changes;
 mod episodes;
 pub(crate) mod links;
+#[doc(hidden)]
 pub mod packet;
 mod sentence;
 
@@ -17,32 +18,37 @@ use crate::model::op::Op;
 use crate::model::order::Order;
 use crate::model::request::RequestId;
 use crate::model::text::shorten;
-pub use crate::model::text::{commas, count, list, seconds, thousands};
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::world::World;
-#[doc(hidden)]
-pub use episodes::{Counts, Group, Meter};
-pub use episodes::{LINES_KEPT, Line, Story, Topic};
-#[doc(hidden)]
-pub use sentence::late::{Ignored, ignored};
 pub(crate) use sentence::stepped_down;
+pub use sentence::{sentence, sentence_in};
+
 #[doc(hidden)]
-pub use sentence::{command_clause, command_label, is_new_server};
-pub use sentence::{commanded, sentence, sentence_in};
+pub use {
+    crate::model::text::{commas, count, list, seconds, thousands},
+    episodes::{Counts, Group, LINES_KEPT, Line, Meter, Story, Topic},
+    sentence::{
+        command_clause, command_label, commanded, is_new_server,
+        late::{Ignored, ignored},
+    },
+};
 
 /// Whether the start of a server is a restart. The first start has no cause.
+#[doc(hidden)]
 #[must_use]
 pub const fn is_restart(record: &Record) -> bool {
     record.cause.is_some()
 }
 
 /// Whether the record is an executed command.
+#[doc(hidden)]
 #[must_use]
 pub const fn is_command(record: &Record) -> bool {
     matches!(record.what, TraceEvent::Commanded(_))
 }
 
 /// Whether the command is a fault. The story of a broken rule leads back to its faults.
+#[doc(hidden)]
 #[must_use]
 pub const fn is_fault(command: &Command) -> bool {
     matches!(
@@ -72,6 +78,7 @@ pub const fn is_fault(command: &Command) -> bool {
 /// Returns the causes of a record together with all earlier faults, oldest first. The causes come from
 /// [`Timeline::causes`](crate::Timeline::causes). They lack some faults that matter: a lost message causes no further
 /// records.
+#[doc(hidden)]
 #[must_use]
 pub fn chain<'a>(causes: &[&'a Record], records: &'a [Record]) -> Vec<&'a Record> {
     let Some(last) = causes.first() else { return Vec::new() };
@@ -84,6 +91,7 @@ pub fn chain<'a>(causes: &[&'a Record], records: &'a [Record]) -> Vec<&'a Record
 }
 
 /// Describes an operation: `put x=1`.
+#[doc(hidden)]
 #[must_use]
 pub fn asked(op: &Op) -> String {
     match op {

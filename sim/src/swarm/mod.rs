@@ -3,6 +3,7 @@
 //! The whole run is drawn before it begins. So the result is an ordinary run, and the same seed yields the same run on
 //! every machine.
 
+#[doc(hidden)]
 pub mod bench;
 mod beside;
 mod by_hand;
@@ -11,13 +12,16 @@ mod commands;
 mod coverage;
 pub(crate) mod dice;
 mod ending;
+#[doc(hidden)]
 pub mod hindsight;
 mod hosts;
 mod hunt;
 mod joiners;
 mod lure;
+#[doc(hidden)]
 pub mod operator;
 mod profile;
+#[doc(hidden)]
 pub mod rehearsal;
 mod replace;
 mod transfers;
@@ -32,16 +36,20 @@ use raftarium_core::{Instant, Mistake, Mistakes};
 
 use crate::model::run::Run;
 use crate::trial::Trial;
-pub use chaos::Chaos;
-pub use coverage::{Coverage, Sight};
 use dice::Dice;
 pub use hunt::{Catch, hunt, judge};
 use joiners::Joiners;
-pub use lure::Lure;
 use profile::Trouble;
 pub use profile::{Profile, UnknownProfile};
 use transfers::Transfers;
-pub use watch::Watch;
+
+#[doc(hidden)]
+pub use {
+    chaos::Chaos,
+    coverage::{Coverage, Sight},
+    lure::Lure,
+    watch::Watch,
+};
 
 /// The largest initial cluster that a seed draws.
 const SERVERS_MOST: u32 = 9;
@@ -54,8 +62,7 @@ pub fn trial(seed: u64, profile: Profile, time: Duration) -> Trial {
     draw(seed, profile, time, Lure::None, Mistakes::NONE)
 }
 
-/// Returns the trial of `seed` for servers that all have `mistake` enabled. The mistake's [lure](Lure::of) shapes the
-/// faults.
+/// Returns the trial of `seed` for servers that all have `mistake` enabled. The faults are chosen to provoke it.
 #[must_use]
 pub fn trial_with(seed: u64, mistake: Mistake, time: Duration) -> Trial {
     draw(seed, Profile::Chaos, time, Lure::of(mistake), mistake.into())

@@ -186,6 +186,7 @@ impl Profile {
     }
 
     /// Whether this profile expects the finding `broken`, because it includes faults that Raft does not survive.
+    #[doc(hidden)]
     #[must_use]
     pub fn forgives(self, broken: Broken) -> bool {
         let rules: &[Rule] = match self {

@@ -416,6 +416,7 @@ impl Timeline {
     /// # Errors
     ///
     /// If the branch does not exist.
+    #[doc(hidden)]
     pub fn check_of(&self, id: BranchId) -> Result<Option<RunCheck>, BranchError> {
         Ok(self.tree.known(id)?.check)
     }

@@ -189,6 +189,7 @@ impl Difference {
     }
 
     /// Returns `command` with this difference applied.
+    #[doc(hidden)]
     #[must_use]
     pub fn command(&self, command: &Command) -> Command {
         match command {

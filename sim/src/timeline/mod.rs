@@ -31,6 +31,7 @@
 
 mod branch;
 mod checkpoints;
+#[doc(hidden)]
 pub mod compare;
 mod moment;
 mod recorded;
@@ -218,6 +219,7 @@ impl Timeline {
     }
 
     /// Returns the kept records from `first` on.
+    #[doc(hidden)]
     #[must_use]
     pub fn records_from(&self, first: RecordId) -> &[Record] {
         self.trace.from(first.0)
@@ -347,6 +349,7 @@ impl Timeline {
 
     /// Leaves the known future: a new [branch](Self::branches) starts at the current moment, without the commands that
     /// follow in the known part of the run. Commands for a later time remain. Does nothing if no future is known.
+    #[doc(hidden)]
     pub fn leave_future(&mut self) {
         let at = self.world.earliest_command();
         if self.is_known(at) {

@@ -5,6 +5,7 @@ use raftarium_core::Instant;
 use super::Timeline;
 
 /// Moving within a moment.
+#[doc(hidden)]
 impl Timeline {
     /// Returns the number of events and commands that have happened at the current time. `None` if all of them have.
     ///

@@ -28,6 +28,7 @@ pub struct Replay {
 
 impl Replay {
     /// Returns the same replay for a program that only goes forward.
+    #[doc(hidden)]
     #[must_use]
     pub fn driver(&self) -> Driver {
         Driver::go_on(self.timeline.world().clone(), Vec::new())

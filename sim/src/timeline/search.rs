@@ -29,6 +29,7 @@ pub struct UnknownRecord {
 /// Moving to records.
 impl Timeline {
     /// Returns the number of known records, whether or not they are kept.
+    #[doc(hidden)]
     #[must_use]
     pub fn known_records(&self) -> u64 {
         self.tree.active().records

@@ -165,6 +165,7 @@ pub enum Stance {
 
 impl Stance {
     /// Whether the candidate has the vote, or can get it.
+    #[doc(hidden)]
     #[must_use]
     pub const fn counts(self) -> bool {
         matches!(self, Self::Grants | Self::Voted)

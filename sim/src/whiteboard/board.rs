@@ -162,6 +162,7 @@ pub(crate) const fn id_of(position: usize) -> NodeId {
     NodeId(position as u64 + 1)
 }
 
+#[doc(hidden)]
 impl Board {
     /// Adds a server without entries of its own, unless the board is full.
     pub fn add_server(&mut self) {

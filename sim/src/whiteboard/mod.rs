@@ -181,6 +181,7 @@ impl Whiteboard {
     }
 
     /// Returns the servers before the current step, so that a picture can mark its changes. `None` at the start.
+    #[doc(hidden)]
     #[must_use]
     pub fn previous_states(&self) -> Option<&[State]> {
         Some(&self.frames[..self.step.checked_sub(1)?].last().unwrap_or(&self.start).states)

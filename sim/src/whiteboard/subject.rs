@@ -17,9 +17,9 @@ pub(super) const ENTRY_WORDS: [&str; 7] = ["entries", "lost", "safe", "commit", 
 /// As in "Is entry 7 committed?" and "Which entries may S2 apply?".
 const COMMIT_WORDS: [&str; 5] = ["commit", "committed", "commitindex", "apply", "applied"];
 
+#[doc(hidden)]
 impl Board {
     /// Whether the question is about commits, and not about losses.
-    #[doc(hidden)]
     #[must_use]
     pub fn asks_about_commit(&self) -> bool {
         self.asks_with(&COMMIT_WORDS) && !self.asks_with(&["lost", "lose", "overwritten", "replaced"])
@@ -27,6 +27,7 @@ impl Board {
 
     /// Returns the entry in words such as "entry 2" or "index 2 of term 3". Of several entries at that index, it takes the one
     /// with the most copies. `None` if the question names no entry of the logs.
+    #[doc(hidden)]
     #[must_use]
     pub fn asked_entry(&self) -> Option<EntryId> {
         self.asked_words().into_iter().find_map(|words| {
@@ -42,7 +43,6 @@ impl Board {
 
     /// Like [`asked_entry`](Self::asked_entry), but also finds the entries of steps, and an entry by its command. The error
     /// is a sentence which says that the named entry is in no log.
-    #[doc(hidden)]
     #[must_use]
     pub fn asked_entry_in(&self, answer: &Answer) -> Option<Result<EntryId, String>> {
         // A later question about one entry doesn't displace "Which entries are committed?".
@@ -112,6 +112,7 @@ impl Board {
     }
 
     /// Returns the position of the first server that the question names.
+    #[doc(hidden)]
     #[must_use]
     pub fn asked_server(&self) -> Option<usize> {
         let names = self.names();

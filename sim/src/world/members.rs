@@ -9,7 +9,6 @@ use raftarium_core::{EntryId, LogIndex, Membership, Role};
 use crate::world::view::{ServerView, View};
 
 /// The lists of members that count at one moment.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Members<'a> {
     /// The last committed entry in the view.

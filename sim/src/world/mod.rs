@@ -152,6 +152,7 @@ impl World {
     }
 
     /// Returns the protection of messages between servers.
+    #[doc(hidden)]
     #[must_use]
     pub const fn protection(&self) -> Protection {
         self.protection
@@ -176,6 +177,7 @@ impl World {
     }
 
     /// Returns the time of the last event or command.
+    #[doc(hidden)]
     #[must_use]
     pub const fn last_event_at(&self) -> Instant {
         self.last_event_at
@@ -188,6 +190,7 @@ impl World {
     }
 
     /// Returns the first moment for which a command can still be given.
+    #[doc(hidden)]
     #[must_use]
     pub fn earliest_command(&self) -> Instant {
         let next = Duration::from_micros(u64::from(self.entered));
@@ -212,6 +215,7 @@ impl World {
     }
 
     /// Returns the rules, with the number of checks of each.
+    #[doc(hidden)]
     #[must_use]
     pub fn checks(&self) -> Vec<Check> {
         self.checks.counts()
@@ -264,6 +268,7 @@ impl World {
     }
 
     /// Returns how a client reacts if no answer arrives in time, or `None` if the client does not exist.
+    #[doc(hidden)]
     #[must_use]
     pub fn retries(&self, client: ClientId) -> Option<Retries> {
         (1..=self.setup.clients).contains(&client.0).then(|| self.clients.retries(client))
@@ -339,6 +344,7 @@ impl World {
     }
 
     /// Passes the records since the last call to `observe`, and keeps their memory for new ones.
+    #[doc(hidden)]
     pub fn show_records(&mut self, observe: impl FnMut(&Record)) {
         self.environment.recorder.show(observe);
     }

@@ -64,6 +64,7 @@ impl Hash for Playback {
     }
 }
 
+#[doc(hidden)]
 impl World {
     /// Whether this world repeats recordings. Such a world takes no commands.
     #[must_use]

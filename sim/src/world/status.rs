@@ -20,6 +20,7 @@ impl World {
     }
 }
 
+#[doc(hidden)]
 impl View {
     /// Compares the state machines of all members that are running.
     #[must_use]

@@ -276,6 +276,7 @@ impl World {
     }
 
     /// Returns the state of the world, with only the last entries of each log, and only the last requests.
+    #[doc(hidden)]
     #[must_use]
     pub fn view_of_last(&self, count: usize) -> View {
         let (merged, merge_bytes) = self.merged();
@@ -310,6 +311,7 @@ impl World {
 
 impl View {
     /// Whether a server still leads, although a later term has a leader. Of two leaders of one term, neither is old.
+    #[doc(hidden)]
     #[must_use]
     pub fn is_old_leader(&self, server: &ServerView) -> bool {
         let leads = |server: &ServerView| server.role == Some(Role::Leader);
@@ -319,6 +321,7 @@ impl View {
 
 impl ServerView {
     /// Whether the server knows that the entry at `index` is committed.
+    #[doc(hidden)]
     #[must_use]
     pub fn knows_committed(&self, index: LogIndex) -> bool {
         index <= self.commit

@@ -1,7 +1,7 @@
 //! Linearizability: whether a single copy of the data could have given the clients the same answers.
 //!
 //! There are three checks, from cheap to thorough. [`LogCheck`] compares every answer with the log. [`KeyCheck`]
-//! ignores the log, and follows the calls and returns of one key. [`search`] tries all orders of a history, to explain
+//! ignores the log, and follows the calls and returns of one key. [`search()`] tries all orders of a history, to explain
 //! a violation that another check has found. [`ClientHistory`] combines all three.
 
 mod anomaly;

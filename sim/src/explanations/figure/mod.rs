@@ -38,7 +38,6 @@ pub struct Figure {
     /// The reply, if the receiver sends one.
     pub reply: Option<PacketView>,
     /// The figure of the paper that describes the call, such as `Figure 2`.
-    #[doc(hidden)]
     pub source: &'static str,
 }
 
@@ -53,10 +52,8 @@ pub struct Ruling {
     /// Whether this rule has decided the outcome.
     pub decides: bool,
     /// The compared values that `finds` states.
-    #[doc(hidden)]
     pub reason: Option<Reason>,
     /// Whether the receiver breaks this rule on purpose.
-    #[doc(hidden)]
     pub is_off: bool,
 }
 

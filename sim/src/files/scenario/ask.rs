@@ -102,6 +102,7 @@ impl Step {
     }
 }
 
+#[doc(hidden)]
 impl Scenario {
     /// Checks the sizes of the groups that the reader marks.
     pub(super) fn check_marks(&self) -> Result<(), (Place, Problem)> {

@@ -39,6 +39,7 @@ pub use act::Act;
 pub use ask::{Answer, Ask, Focus};
 pub use condition::{Condition, EventKind, Fate, Number, Output, Packets, Range};
 pub use group::Group;
+#[doc(hidden)]
 pub use index::{Index, IndexGroup, IndexScenario};
 pub use of_run::Untold;
 pub use play::{Failure, Place, Played, Problem, Reached};
@@ -106,6 +107,7 @@ impl Scenario {
     }
 
     /// Returns the number and the title: `8. Figure 8`.
+    #[doc(hidden)]
     #[must_use]
     pub fn heading(&self) -> String {
         match self.number {

@@ -15,6 +15,7 @@ use crate::story::{list, packet};
 
 impl Condition {
     /// Returns a description without a full stop, such as `S1 is the leader`.
+    #[doc(hidden)]
     #[must_use]
     pub fn words(&self) -> String {
         match self {

@@ -15,7 +15,6 @@
 //! [`Stored`](crate::Stored) also reads and writes the check of a run, which tells whether this version plays it
 //! differently.
 
-#[doc(hidden)]
 pub mod aims;
 mod error;
 pub(crate) mod file;
@@ -24,7 +23,9 @@ pub(crate) mod likeness;
 mod pack;
 pub(crate) mod plain;
 pub mod repair;
+#[doc(hidden)]
 pub mod text;
+#[doc(hidden)]
 pub mod trace;
 
 use alloc::borrow::ToOwned;
@@ -149,6 +150,7 @@ impl Shared {
     /// # Errors
     ///
     /// If the run is too long for a link.
+    #[doc(hidden)]
     pub fn to_name(&self) -> Result<String, ShareError> {
         plain::name(self, None, &[])
     }

@@ -7,7 +7,6 @@ use super::{ShareError, pack};
 
 const VERSION: &str = "1.";
 /// Today's version of the whiteboard's notation. Links of all versions have the same packing.
-#[doc(hidden)]
 pub const NOTATION: u32 = 4;
 /// The largest text, in bytes.
 const TEXT_MAX: usize = 100_000;
@@ -26,7 +25,6 @@ pub fn to_link(text: &str) -> Result<String, ShareError> {
 /// # Errors
 ///
 /// If the text is longer than 100 kB.
-#[doc(hidden)]
 pub fn whiteboard_to_link(text: &str) -> Result<String, ShareError> {
     packed(&format!("{NOTATION}."), text)
 }
@@ -48,7 +46,6 @@ pub fn from_link(characters: &str) -> Result<String, ShareError> {
 }
 
 /// Reads the link of a whiteboard. `None` if the characters are of another version than `notation`.
-#[doc(hidden)]
 #[must_use]
 pub fn whiteboard_from_link(characters: &str, notation: u32) -> Option<Result<String, ShareError>> {
     characters.strip_prefix(&format!("{notation}.")).map(unpacked)

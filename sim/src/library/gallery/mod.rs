@@ -6,7 +6,6 @@
 mod beats;
 mod error;
 mod list;
-#[doc(hidden)]
 pub mod markup;
 mod mistake;
 mod scenario;
@@ -23,7 +22,6 @@ use serde::de::IgnoredAny;
 pub use beats::{Beat, Choice, Path, Question};
 pub use error::LessonError;
 pub use list::{Gallery, GalleryMistake};
-#[doc(hidden)]
 pub use scenes::Scene;
 
 use crate::files::scenario::{Group, Scenario};

@@ -34,7 +34,6 @@ fn lists_scenes(question: &str) -> bool {
 
 impl Path {
     /// Divides a lesson into its scenes. The first scene always exists, and has the main steps.
-    #[doc(hidden)]
     #[must_use]
     pub fn into_scenes(mut self) -> Vec<Scene> {
         let mut lists = Vec::new();
@@ -67,16 +66,15 @@ impl Step {
     }
 }
 
+#[doc(hidden)]
 impl Scenario {
     /// Returns the scenes that follow the main steps.
-    #[doc(hidden)]
     pub fn further_scenes(&self) -> impl Iterator<Item = &Answer> {
         let asks = self.steps.iter().filter_map(|step| step.ask.as_ref());
         asks.filter(|ask| lists_scenes(&ask.question)).flat_map(|ask| &ask.answers)
     }
 
     /// Returns the step that begins each beat of a lesson, through all scenes.
-    #[doc(hidden)]
     #[must_use]
     pub fn steps_of_beats(&self) -> Vec<&Step> {
         let mut found = Vec::new();

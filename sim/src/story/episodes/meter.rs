@@ -9,7 +9,6 @@ use raftarium_core::quorum::majority;
 use raftarium_core::{EntryId, Membership, NodeId, Term};
 
 /// The count behind a sentence. The sentence stays while the meter fills.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Meter {
     /// What is counted.
@@ -29,7 +28,6 @@ pub struct Meter {
 }
 
 /// The things that a [`Meter`] can count.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Counts {
@@ -46,7 +44,6 @@ pub enum Counts {
 }
 
 /// The count within one group of voters.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
     /// The counted voters, in the order in which they were counted.

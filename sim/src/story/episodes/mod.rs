@@ -83,13 +83,10 @@ pub struct Line {
     /// A question that leads to the causes: at `record` for a finished sentence, and otherwise now.
     pub question: Option<Question>,
     /// The decisions that `reason` states.
-    #[doc(hidden)]
     pub decisions: Vec<Decision>,
     /// The votes or the copies that the sentence is about.
-    #[doc(hidden)]
     pub meter: Option<Meter>,
     /// The entry that the sentence is about.
-    #[doc(hidden)]
     pub entry: Option<EntryId>,
     /// The parts from which `text` is written.
     sentences: Sentences,
@@ -101,7 +98,6 @@ pub struct Line {
 
 impl Line {
     /// Returns a line about a single record, which belongs to no episode.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_record(record: &Record, text: String, reason: String, question: Option<Question>) -> Self {
         let line = words::Words::new(Topic::Change, text).into_line(record.id, record.id, record.at);
@@ -170,14 +166,12 @@ impl Line {
     }
 
     /// Returns the first sentence of [`Self::text`].
-    #[doc(hidden)]
     #[must_use]
     pub fn lead(&self) -> String {
         self.sentences.lead()
     }
 
     /// Returns the second sentence of [`Self::text`], which may be empty.
-    #[doc(hidden)]
     #[must_use]
     pub fn detail(&self) -> String {
         self.sentences.detail()
@@ -244,7 +238,6 @@ impl Story {
     /// Returns the meter for free play, beside this `headline` of the same `view`. During a vote or a write, it counts the votes
     /// or the copies. Otherwise, it shows whom the leader reaches, or the largest group that could elect a leader. A lesson uses
     /// [`Line::meter`] instead, because that count would answer its questions.
-    #[doc(hidden)]
     #[must_use]
     pub fn meter(&self, view: &View, headline: &Line) -> Option<Meter> {
         headline::meter(&self.reader, self.reach(view), headline)
@@ -252,7 +245,6 @@ impl Story {
 
     /// Returns the time at which the text of the headline changes, if that happens until `limit` without a further
     /// command. This plays a copy of the followed moment of `timeline`.
-    #[doc(hidden)]
     #[must_use]
     pub fn next_headline(&self, timeline: &Timeline, limit: Instant) -> Option<Instant> {
         let headline = |story: &Self, timeline: &Timeline| story.headline(&timeline.world().view_of_last(1)).text;

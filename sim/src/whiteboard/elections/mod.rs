@@ -33,6 +33,7 @@ pub(super) struct Electorate<'a> {
     are_members_changing: bool,
 }
 
+#[doc(hidden)]
 impl Board {
     /// Returns the servers before the first step, with their votes. This is quick, because it neither searches nor plays.
     /// `elected_by` stays empty, and a term that the board doesn't state is the newest one in the logs.

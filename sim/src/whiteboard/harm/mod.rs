@@ -222,6 +222,7 @@ impl HarmSearch {
     /// Returns the result for a caller whose time has run out: "can't tell", with the bounds covered so far.
     ///
     /// If the search was only making sure that no run is one step shorter, the result has its harmful run.
+    #[doc(hidden)]
     #[must_use]
     pub fn give_up(&self) -> Harm {
         match &self.work {

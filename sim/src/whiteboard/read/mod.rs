@@ -95,6 +95,7 @@ impl ReadError {
     }
 
     /// Whether the text has only sentences, and no logs, steps or changed rules.
+    #[doc(hidden)]
     #[must_use]
     pub const fn is_only_question(&self) -> bool {
         self.is_only_question

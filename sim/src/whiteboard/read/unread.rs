@@ -36,6 +36,7 @@ impl Doubt {
     }
 }
 
+#[doc(hidden)]
 impl Unread {
     /// Turns this line into a note. `text` is the whole text that was read.
     #[must_use]

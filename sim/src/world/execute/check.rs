@@ -90,6 +90,7 @@ impl World {
     /// # Errors
     ///
     /// If a name or a value is invalid.
+    #[doc(hidden)]
     pub fn check_names(&self, command: &Command) -> Result<(), CommandError> {
         self.names().check(command)
     }
