@@ -7,7 +7,7 @@ use std::time::Duration;
 use raftarium_core::NodeId;
 
 use crate::admin::requests;
-use crate::net::connection::Connection;
+use crate::net::connection::{Connection, Purpose};
 use crate::net::keys::Identity;
 use crate::net::link::{About, Load};
 use crate::net::links::Links;
@@ -79,9 +79,9 @@ impl Receiver for Reception {
         }
     }
 
-    fn admits(&self, server: NodeId, told: Option<Release>) -> bool {
+    fn admits(&self, server: NodeId, purpose: Purpose, told: Option<Release>) -> bool {
         if let Some(links) = self.links.upgrade() {
-            links.check_release(server, told);
+            links.check_release(server, purpose, told);
         }
         !self.refuses(server)
     }

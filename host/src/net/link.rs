@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::connection::{Connection, Purpose, connect, decode, encode};
 use super::keys::Identity;
-use super::release::{Release, TooOld};
+use super::release::{NoReceipt, Release, TooOld};
 use super::request::Parcel;
 use super::sealed::SealedMembership;
 use crate::address::Address;
@@ -151,22 +151,20 @@ pub(super) struct Link {
 }
 
 impl Link {
-    /// Opens a link. Fails with [`TooOld`] if the release of the other side is refused.
+    /// Opens a link. Fails with [`TooOld`] if the first receipt shows a refused release, and with [`NoReceipt`] if the other side
+    /// closes the link before it.
     pub(super) fn open(address: &Address, to: NodeId, identity: &Identity) -> io::Result<Self> {
-        // Releases before 0.1.2 close each link without a receipt. A server that is just stopping does the same, but only once.
-        for _ in 0..2 {
-            let connection = Connection::open_for(connect(address)?, to, identity, &(Purpose::Link, Release::OWN))?;
-            let about = match connection.receive_with(receipt) {
-                Ok((_, about)) if about.release >= Release::OLDEST => about,
-                Ok(_) => break,
-                Err(error) if error.kind() == ErrorKind::UnexpectedEof => continue,
-                Err(error) => return Err(error),
-            };
-
-            let (release, now) = (about.release, Clock::start());
-            return Ok(Self { connection, release, sent: 0, received: 0, looked: now, waits: now, about: Some(about) });
+        let connection = Connection::open_for(connect(address)?, to, identity, &(Purpose::Link, Release::OWN))?;
+        let (_, about) = connection.receive_with(receipt).map_err(|error| match error.kind() {
+            ErrorKind::UnexpectedEof => io::Error::new(ErrorKind::UnexpectedEof, NoReceipt),
+            _ => error,
+        })?;
+        if about.release < Release::OLDEST {
+            return Err(io::Error::other(TooOld(to)));
         }
-        Err(io::Error::other(TooOld(to)))
+
+        let (release, now) = (about.release, Clock::start());
+        Ok(Self { connection, release, sent: 0, received: 0, looked: now, waits: now, about: Some(about) })
     }
 
     /// Returns the number of bytes that are on their way.

@@ -10,10 +10,10 @@ use std::time::Duration;
 
 use raftarium_core::{AppendRequest, Body, EntryId, LogIndex, Message, NodeId, Payload};
 
-use super::connection::{Connection, Hello, IDLE_MAX};
+use super::connection::{Connection, Hello, IDLE_MAX, Purpose};
 use super::keys::Identity;
 use super::link::{About, Digests, Fate, Link, Load, PART, RECEIPT_AFTER};
-use super::release::{Refusals, Release, TooOld};
+use super::release::{NoReceipt, Refusals, Release, TooOld, is_caused_by};
 use super::request::Parcel;
 use super::sealed::{self, SealedMembership};
 use crate::address::{Address, Addresses};
@@ -108,13 +108,15 @@ impl Common {
         let link = Link::open(address, to, &self.identity);
         match &link {
             Ok(_) => self.refusals.remove(to),
-            Err(error) if TooOld::is_in(error) => {
-                self.abouts.locked().remove(&to);
-                self.refusals.add(self.identity.id(), to);
-            }
+            Err(error) if is_caused_by::<TooOld>(error) => self.refuse(to),
             Err(_) => {}
         }
         link
+    }
+
+    fn refuse(&self, server: NodeId) {
+        self.abouts.locked().remove(&server);
+        self.refusals.add(self.identity.id(), server);
     }
 }
 
@@ -145,18 +147,20 @@ impl Links {
         (age <= age_max).then(|| About { wall: about.wall + age, ..about })
     }
 
-    /// Finds out whether the release of a server that has just connected is refused. `told` is the release that it has named.
+    /// Finds out whether the release of a server that has connected is refused. `told` is the release that it has named.
     ///
     /// If the server has named no release and can't be reached, its loads pass, because they may bring its new address. It gets no
     /// answer before a link to it has shown its release.
-    pub(crate) fn check_release(&self, server: NodeId, told: Option<Release>) {
+    pub(crate) fn check_release(&self, server: NodeId, purpose: Purpose, told: Option<Release>) {
         if told.is_some_and(|release| release >= Release::OLDEST) {
             return self.common.refusals.remove(server);
         }
 
-        let address = self.routes.locked().addresses.get(&server).cloned();
-        if let Some(address) = address {
-            _ = self.common.open_link(&address, server);
+        let Some(address) = self.routes.locked().addresses.get(&server).cloned() else { return };
+        let closes_link = self.common.open_link(&address, server).is_err_and(|error| is_caused_by::<NoReceipt>(&error));
+        // Only releases before 0.1.2 send messages without a link.
+        if closes_link && matches!(purpose, Purpose::Peer) {
+            self.common.refuse(server);
         }
     }
 
@@ -341,7 +345,7 @@ impl Writer {
                     }
                 }
                 Err(error) => {
-                    if TooOld::is_in(&error) {
+                    if self.common.refusals.current().contains(&to) {
                         system().sleep(ATTEMPT);
                     } else {
                         if !failures.contains(&error.kind()) {

@@ -29,6 +29,8 @@ use crate::sys::{self, Listener, Locked, Stream, Thread, system};
 const CONNECTIONS_MAX: usize = 100;
 /// The pause of the listener when the system has no more files or threads.
 const PAUSE: Duration = Duration::from_millis(10);
+/// The time between two checks of a server that sends messages without a link. Its connection outlasts a single refusal.
+const CHECK_AFTER: Duration = Duration::from_secs(2);
 
 #[derive(Debug)]
 struct Accepted {
@@ -64,8 +66,8 @@ pub(crate) fn bind(address: &Address) -> io::Result<Vec<Box<dyn Listener>>> {
 pub(crate) trait Receiver: Send + Sync + 'static {
     /// Takes the load of a server. Sealed memberships can come from anybody. An error ends the connection.
     fn take(&self, from: NodeId, load: Load) -> io::Result<()>;
-    /// Whether a server that has just connected may send loads. `told` is the release that it has named.
-    fn admits(&self, server: NodeId, told: Option<Release>) -> bool;
+    /// Whether a server that has connected may send loads. `told` is the release that it has named.
+    fn admits(&self, server: NodeId, purpose: Purpose, told: Option<Release>) -> bool;
     /// Returns the facts for other servers.
     fn about(&self) -> About;
     /// Carries out the next order of an operator.
@@ -262,9 +264,15 @@ fn serve(accepted: &Accepted, shared: &Shared) -> io::Result<()> {
             Ok(())
         }
         // If the connection were closed, the refused server would open the next one at once, and fill its own log.
-        Purpose::Link | Purpose::Peer if !receiver.admits(other, release) => repeat(&ignore),
+        Purpose::Link if !receiver.admits(other, purpose, release) => repeat(&ignore),
         Purpose::Link => link::receive(&connection, || receiver.about(), take),
-        Purpose::Peer => repeat(&|| take(Load::Message(connection.receive()?))),
+        Purpose::Peer => repeat(&|| {
+            let (is_admitted, checked) = (receiver.admits(other, purpose, release), Clock::start());
+            while checked.elapsed() < CHECK_AFTER {
+                if is_admitted { take(Load::Message(connection.receive()?))? } else { ignore()? }
+            }
+            Ok(())
+        }),
         Purpose::Server => repeat(&ignore),
         Purpose::Operator => repeat(&|| receiver.obey(&connection)),
     };

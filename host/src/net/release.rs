@@ -5,8 +5,13 @@
 //!
 //! Releases before 0.1.7 tell no number. Only a flag in the receipt tells 0.1.6 from the refused releases, so a server that gets
 //! a connection without a number opens a link in the other direction to read a receipt.
+//!
+//! Releases before 0.1.2 know no links, and send no receipts. They show themselves by sending their messages with a plain
+//! [`Hello::Peer`](super::connection::Hello::Peer), which no later server does. Other programs may use that public greeting, too, so
+//! it counts only if the server with the same key then closes a link.
 
 use std::collections::BTreeMap;
+use std::error::Error;
 use std::io;
 use std::sync::Mutex;
 use std::time::Duration;
@@ -17,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use crate::clock::Clock;
 use crate::sys::Locked;
 
-/// A refusal counts for this time after the last contact. A refused server that still runs tries again every two seconds.
+/// A refusal counts for this time after the last contact. A refused server that still runs is checked every few seconds.
 const REFUSAL_LASTS: Duration = Duration::from_secs(10);
 
 /// The number of a release. It is 0 for all releases before 0.1.6.
@@ -42,10 +47,14 @@ impl Release {
 )]
 pub(crate) struct TooOld(pub(crate) NodeId);
 
-impl TooOld {
-    pub(super) fn is_in(error: &io::Error) -> bool {
-        error.get_ref().is_some_and(|inner| inner.is::<Self>())
-    }
+/// The other side has shown its key, and then closed a link. This tells nothing about its release, because any server may stop.
+#[derive(Debug, thiserror::Error)]
+#[error("the other side has closed the connection before its first receipt")]
+pub(super) struct NoReceipt;
+
+/// Whether an error has a cause of this type.
+pub(super) fn is_caused_by<E: Error + 'static>(error: &io::Error) -> bool {
+    error.get_ref().is_some_and(|cause| cause.is::<E>())
 }
 
 /// The refused servers, with the time of their last contact.
@@ -68,3 +77,6 @@ impl Refusals {
         self.0.locked().iter().filter(|(_, last)| last.elapsed() < REFUSAL_LASTS).map(|(server, _)| *server).collect()
     }
 }
+
+#[cfg(test)]
+mod tests;

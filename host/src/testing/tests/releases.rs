@@ -25,14 +25,14 @@ fn identity(id: MachineId) -> Identity {
     identity
 }
 
-/// Takes the place of a stopped server, and answers each link with `receipt`. Without a receipt, it closes the link, like 0.1.1.
-fn pose(cluster: &Cluster, id: MachineId, receipt: Option<&'static [u8]>) -> Process {
+/// Takes the place of a stopped server, and answers each link with `receipt`.
+fn pose(cluster: &Cluster, id: MachineId, receipt: &'static [u8]) -> Process {
     let (process, address) = (Process::new(id), cluster.machines[&id].address.parse().expect("an IP address"));
     let accept = move || {
         let (identity, listener) = (identity(id), system().bind(address).expect("the server has stopped"));
         let mut open = vec![];
         while let Ok(stream) = listener.accept() {
-            if let (Ok((link, ..)), Some(receipt)) = (Connection::accept(stream, &identity), receipt) {
+            if let Ok((link, ..)) = Connection::accept(stream, &identity) {
                 _ = link.send(receipt);
                 open.push(link);
             }
@@ -56,7 +56,7 @@ fn is_admitted(cluster: &Cluster, process: Process, from: MachineId, to: Machine
 
 #[test]
 fn only_a_member_before_0_1_6_is_refused_until_its_upgrade() {
-    for (receipt, is_refused) in [(None, true), (Some(RECEIPT_OF_0_1_5), true), (Some(RECEIPT_OF_0_1_6), false)] {
+    for (receipt, is_refused) in [(RECEIPT_OF_0_1_5, true), (RECEIPT_OF_0_1_6, false)] {
         run::<Sum>(THREE, move |cluster, roles| {
             let (leader, old, follower) = (roles.leader, roles.followers[0], roles.followers[1]);
             let refuses = |status: &Status| status.reports(ProblemKind::Upgrade, old);
