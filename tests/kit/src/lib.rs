@@ -16,7 +16,7 @@ use std::io::{self, Write as _};
 
 pub use folder::{Folder, copy};
 pub use parts::Part;
-pub use ports::free_address;
+pub use ports::{free_address, reserve_ports};
 pub use process::{Process, output};
 pub use random::Random;
 pub use system::{has_shell, on_unix};

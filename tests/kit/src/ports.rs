@@ -5,8 +5,10 @@ use std::ops::RangeInclusive;
 use std::sync::Mutex;
 use std::{fs, process};
 
-use crate::wait_for;
+use crate::{until_ok, wait_for};
 
+/// The lowest port that [`free_address`] returns.
+const FIRST_PORT: u16 = 20_000;
 /// The number of ports that one reservation covers.
 const BLOCK: u16 = 16;
 
@@ -31,22 +33,40 @@ pub fn free_address() -> SocketAddr {
             continue;
         };
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
-        if TcpListener::bind(address).is_ok() {
-            // After a fork, the child of another thread holds a copy of that listener for a moment. Windows doesn't
-            // fork, and needs seconds to refuse a connection.
-            if cfg!(unix) {
-                wait_for("the probe of a port is closed", || TcpStream::connect(address).is_err());
-            }
+        if is_free(address) {
             return address;
         }
     }
+}
+
+/// Reserves the ports on 127.0.0.1 that a sample has stored, until the result is dropped. Waits while another program uses them.
+///
+/// They must be lower than the ports of [`free_address`].
+#[must_use]
+pub fn reserve_ports(ports: RangeInclusive<u16>) -> UdpSocket {
+    assert!(*ports.end() < FIRST_PORT, "other tests may get these ports");
+    let lock = until_ok("no other test has the ports", || UdpSocket::bind((Ipv4Addr::LOCALHOST, *ports.start())));
+    for port in ports {
+        wait_for(&format!("port {port} is free"), || is_free((Ipv4Addr::LOCALHOST, port).into()));
+    }
+    lock
+}
+
+fn is_free(address: SocketAddr) -> bool {
+    let is_free = TcpListener::bind(address).is_ok();
+    // After a fork, the child of another thread holds a copy of that listener for a moment. Windows doesn't
+    // fork, and needs seconds to refuse a connection.
+    if is_free && cfg!(unix) {
+        wait_for("the probe of a port is closed", || TcpStream::connect(address).is_err());
+    }
+    is_free
 }
 
 /// Reserves a block of TCP ports, and returns the first. The UDP port of that number is the lock: only one program can
 /// bind it, and the system releases it when the program ends.
 fn reserve() -> (UdpSocket, u16) {
     let ephemeral = ephemeral_ports().unwrap_or(32_768..=u16::MAX);
-    let mut blocks: Vec<u16> = (20_000..u16::MAX - BLOCK).step_by(BLOCK.into()).collect();
+    let mut blocks: Vec<u16> = (FIRST_PORT..u16::MAX - BLOCK).step_by(BLOCK.into()).collect();
     let is_outside = |first: &u16| first + BLOCK <= *ephemeral.start() || first > ephemeral.end();
     // Some systems assign all ports.
     if blocks.iter().any(is_outside) {

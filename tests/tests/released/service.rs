@@ -5,8 +5,8 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::process::{Command, Stdio};
 
-use raftarium_kit::{Folder, Process, free_address, on_unix, output, until, until_ok};
-use serde_json::{Value, from_str};
+use raftarium_kit::{Folder, Process, free_address, on_unix, output, reserve_ports, until, until_ok};
+use serde_json::{Value, from_str, json};
 
 use super::{assert_whole, copy, program, sample, text};
 
@@ -15,8 +15,12 @@ struct Service(Folder);
 
 impl Service {
     fn new(name: &str) -> Self {
+        Self::with_sample(name, "data/server-folders/0.1.1-locks")
+    }
+
+    fn with_sample(name: &str, files: &str) -> Self {
         let folder = Folder::new(name);
-        copy(&sample("data/server-folders/0.1.1-locks"), &folder);
+        copy(&sample(files), &folder);
         Self(folder)
     }
 
@@ -62,10 +66,23 @@ impl Service {
         let clients = self.key("restored", 1, free_address());
         self.say(&format!("restore restored restored.txt {backup}"));
         let _server = self.serve("restored");
-        let mut stream = until_ok("the server listens", || TcpStream::connect(clients));
-        stream.write_all(b"\"List\"\n").expect("it reads");
-        from_str(&BufReader::new(stream).lines().next().expect("an answer").expect("text")).expect("JSON")
+        ask(clients, &json!("List"))
     }
+}
+
+/// Sends the request of a client, and returns the reply.
+fn ask(server: SocketAddr, request: &Value) -> Value {
+    let mut stream = until_ok("the server listens", || TcpStream::connect(server));
+    stream.write_all(format!("{request}\n").as_bytes()).expect("it reads");
+    from_str(&BufReader::new(stream).lines().next().expect("an answer").expect("text")).expect("JSON")
+}
+
+/// Repeats a request while the reply is an error, as it can be during an election.
+fn ask_until_answered(server: SocketAddr, request: &Value) -> Value {
+    until_ok("the cluster answers", || {
+        let reply = ask(server, request);
+        if reply.get("Error").is_some() { Err(reply) } else { Ok(reply) }
+    })
 }
 
 /// Returns the locks that the released program listed.
@@ -98,6 +115,42 @@ fn a_released_folder_of_a_service_opens_whole() {
     assert_eq!(members, format!("{cluster}\n{line}\n"));
     service.say("backup operator now");
     assert_eq!(service.locks_in("now"), released_locks("folder"));
+}
+
+/// All servers were killed. S1 and S2 have a snapshot and later entries, and S3 has only its log.
+#[test]
+fn three_folders_of_0_1_6_open_whole_and_accept_writes() {
+    // The folders store three ports for servers, followed by three for clients.
+    let _ports = reserve_ports(19_161..=19_166);
+    let clients = [19_164, 19_165, 19_166].map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
+    let service = Service::with_sample("released-three", "data/server-folders/0.1.6-locks");
+    let _servers = ["S1", "S2", "S3"].map(|folder| service.serve(folder));
+    let assert_all_list = |locks: &Value| {
+        for server in clients {
+            assert_eq!(&ask_until_answered(server, &json!("List")), locks, "{server}");
+        }
+    };
+
+    let mut locks: Value = from_str(&service.read("locks.json")).expect("JSON");
+    assert_all_list(&locks);
+
+    // A session makes it safe to repeat the write.
+    let session = ask_until_answered(clients[0], &json!("Open"))["Session"].take();
+    let command = json!({ "Acquire": { "name": "new", "owner": "e", "ttl_ms": 1_000_000_000_u64 } });
+    let write = json!({ "Do": { "session": session, "sequence": 1, "command": command } });
+    let mut lock = ask_until_answered(clients[0], &write)["Answer"]["Held"].take();
+    lock["owner"] = "e".into();
+    locks["Locks"]["new"] = lock;
+    assert_all_list(&locks);
+
+    let compared = until_ok("the servers compare their data", || service.try_say("compare S1"));
+    assert!(compared.contains("All servers have the same data."), "{compared}");
+    for folder in ["S1", "S2", "S3"] {
+        until("no conversion or other problem remains", || {
+            let status: Value = from_str(&service.try_say(&format!("status {folder} --json")).ok()?).ok()?;
+            status["problems"].as_array()?.is_empty().then_some(())
+        });
+    }
 }
 
 #[test]
