@@ -1,11 +1,11 @@
 //! `advise`: which servers may fail, and how to replace them.
 
+mod before_step;
 mod cluster;
 mod consul;
 mod description;
 mod etcd;
 mod health;
-mod moment;
 mod recovery;
 mod script;
 

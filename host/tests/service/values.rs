@@ -136,19 +136,19 @@ impl Debug for OtherHashes {
 
 /// Like a local time on servers in different zones, its readable form has another offset after each reading.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Moment {
+struct LocalHour {
     hour: u64,
     offset: u64,
 }
 
-impl Serialize for Moment {
+impl Serialize for LocalHour {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let offset = if serializer.is_human_readable() { self.offset } else { 0 };
         format!("{}+{offset}", self.hour + offset).serialize(serializer)
     }
 }
 
-impl<'de> Deserialize<'de> for Moment {
+impl<'de> Deserialize<'de> for LocalHour {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         static READINGS: AtomicU64 = AtomicU64::new(1);
         let numbers = Vec::from_iter(String::deserialize(deserializer)?.split('+').flat_map(str::parse::<u64>));
@@ -161,12 +161,12 @@ impl<'de> Deserialize<'de> for Moment {
 #[serde(tag = "kind")]
 enum Booking {
     Once {
-        at: Moment,
+        at: LocalHour,
     },
     Series {
-        first: Moment,
+        first: LocalHour,
         #[serde(flatten)]
-        others: BTreeMap<Moment, Any>,
+        others: BTreeMap<LocalHour, Any>,
     },
 }
 
@@ -174,7 +174,7 @@ enum Booking {
 #[derive(Clone, Serialize, Deserialize)]
 enum Command {
     Keep(Any),
-    Mark(Moment),
+    Mark(LocalHour),
     Book(Booking),
 }
 
@@ -185,7 +185,7 @@ impl Command {
             Self::Keep(value) => value,
             Self::Mark(at) | Self::Book(Booking::Once { at }) => Any::Up(at.hour),
             Self::Book(Booking::Series { first, others }) => {
-                let pair = |(at, value): (Moment, Any)| ((first.hour as u8, at.hour.to_string()), value);
+                let pair = |(at, value): (LocalHour, Any)| ((first.hour as u8, at.hour.to_string()), value);
                 Any::Pairs(others.into_iter().map(pair).collect())
             }
         }
@@ -401,7 +401,7 @@ fn commands(seed: u64) -> Vec<Command> {
         let depth = dice.below(4);
         if dice.one_in(20) { Any::Wide(i128::MIN, u128::from(number(dice)) << 64) } else { any(dice, depth) }
     };
-    let moment = |dice: &mut Random| Moment { hour: dice.below(24), offset: 0 };
+    let moment = |dice: &mut Random| LocalHour { hour: dice.below(24), offset: 0 };
     let series = Booking::Series { first: moment(dice), others: [(moment(dice), any(dice, 2))].into() };
     let times = [Command::Mark(moment(dice)), Command::Book(Booking::Once { at: moment(dice) }), Command::Book(series)];
     (0..count).map(|_| Command::Keep(value(dice))).chain(times).collect()

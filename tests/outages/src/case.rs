@@ -14,7 +14,7 @@ use crate::label::{self, Fault};
 use crate::plan::Plan;
 use crate::repair;
 use crate::systems::{System, vault};
-use crate::truth::Moment;
+use crate::truth::WallTime;
 
 const MAX_STALL: Duration = Duration::from_millis(200);
 
@@ -121,7 +121,7 @@ impl Case {
             names.join(", "),
             cluster.plan.names[leader]
         ));
-        let from = Moment::now();
+        let from = WallTime::now();
         let injected = (kind.inject)(cluster, &victims)?;
         cluster.journal.note(format!("in place {}", Value::from(injected.size.clone())));
         let is_over = kind.code == "no_fault" && injected.heal.is_none();
@@ -129,7 +129,7 @@ impl Case {
             kind: *kind,
             victims,
             from,
-            to: is_over.then(Moment::now),
+            to: is_over.then(WallTime::now),
             size: injected.size.clone(),
         });
         self.active.push((self.faults.len() - 1, injected));
@@ -149,18 +149,18 @@ impl Case {
             let (fault, Some(heal)) = (&mut self.faults[index], injected.heal) else { continue };
             self.cluster.journal.note(format!("heal {}", fault.kind.name));
             heal(&mut self.cluster, &fault.victims).with_context(|| format!("healing {}", fault.kind.name))?;
-            fault.to = Some(Moment::now());
+            fault.to = Some(WallTime::now());
             self.cluster.journal.note("healed");
         }
         Ok(())
     }
 
     /// Copies the logs while the servers still run, and writes `truth.txt`. Returns the time of the copy.
-    fn collect(&self, folder: &Path) -> Result<Moment> {
+    fn collect(&self, folder: &Path) -> Result<WallTime> {
         let cluster = &self.cluster;
         _ = fs::remove_dir_all(folder);
         fs::create_dir_all(folder).with_context(|| format!("creating {}", folder.display()))?;
-        let end = Moment::now();
+        let end = WallTime::now();
         for server in cluster.all() {
             fs::write(folder.join(&cluster.plan.files[server]), fs::read(cluster.log(server)).unwrap_or_default())?;
         }

@@ -10,7 +10,7 @@ use crate::http::Api;
 use crate::network::Network;
 use crate::shell::sleep;
 use crate::systems::System;
-use crate::truth::{Journal, Moment, Write};
+use crate::truth::{Journal, WallTime, Write};
 
 pub(crate) const PACE: Duration = Duration::from_millis(300);
 const TIMEOUT: Duration = Duration::from_secs(2);
@@ -69,9 +69,9 @@ impl Client {
     }
 
     fn write(&self, server: usize, key: String) {
-        let sent = Moment::now();
+        let sent = WallTime::now();
         let result = self.system.write(&self.api(server), &key, "1");
-        let result = result.map(|()| Moment::now()).map_err(|error| error.to_string());
+        let result = result.map(|()| WallTime::now()).map_err(|error| error.to_string());
         self.journal.lock().writes.push(Write { server, key, sent, result });
     }
 }

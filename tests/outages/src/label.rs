@@ -8,15 +8,15 @@ use serde_json::{Map, Value, json};
 use crate::client::PACE;
 use crate::kinds::{Effect, Kind, Order, Victims};
 use crate::plan::Plan;
-use crate::truth::{Gap, Moment};
+use crate::truth::{Gap, WallTime};
 
 /// A fault as it happened.
 #[derive(Clone, Debug)]
 pub(crate) struct Fault {
     pub(crate) kind: Kind,
     pub(crate) victims: Vec<usize>,
-    pub(crate) from: Moment,
-    pub(crate) to: Option<Moment>,
+    pub(crate) from: WallTime,
+    pub(crate) to: Option<WallTime>,
     pub(crate) size: Map<String, Value>,
 }
 
@@ -25,7 +25,7 @@ pub(crate) struct Fault {
 /// # Errors
 ///
 /// The client saw an effect that doesn't fit the fault, so the label would be doubtful.
-pub(crate) fn expected(plan: &Plan, faults: &[Fault], gaps: &[Gap], end: Moment) -> Result<Value> {
+pub(crate) fn expected(plan: &Plan, faults: &[Fault], gaps: &[Gap], end: WallTime) -> Result<Value> {
     let lost = lost_seconds(plan.scenario.order, faults, gaps, end);
     ensure!(gaps.iter().all(|gap| gap.to.is_none_or(|to| to > faults[0].from)), "writes stopped before the fault");
     // Without pre-vote, a server that returns from any fault can depose the leader.
@@ -87,7 +87,7 @@ pub(crate) fn expected(plan: &Plan, faults: &[Fault], gaps: &[Gap], end: Moment)
 }
 
 /// Returns for each fault how long writes stopped between its start and the start of the next fault in turn.
-fn lost_seconds(order: Order, faults: &[Fault], gaps: &[Gap], end: Moment) -> Vec<f64> {
+fn lost_seconds(order: Order, faults: &[Fault], gaps: &[Gap], end: WallTime) -> Vec<f64> {
     let lost = |(index, fault): (usize, &Fault)| {
         let until = faults.get(index + 1).filter(|_| order == Order::InTurn).map_or(end, |next| next.from);
         let overlap = |gap: &Gap| gap.to.unwrap_or(end).min(until).since(gap.from.max(fault.from)).as_secs_f64();

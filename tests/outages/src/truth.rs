@@ -11,9 +11,9 @@ use serde::{Serialize, Serializer};
 const SHORTEST_GAP: Duration = Duration::from_millis(700);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Moment(pub(crate) SystemTime);
+pub(crate) struct WallTime(pub(crate) SystemTime);
 
-impl Moment {
+impl WallTime {
     pub(crate) fn now() -> Self {
         Self(SystemTime::now())
     }
@@ -27,7 +27,7 @@ impl Moment {
     }
 }
 
-impl Serialize for Moment {
+impl Serialize for WallTime {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&self.text())
     }
@@ -37,21 +37,21 @@ impl Serialize for Moment {
 pub(crate) struct Write {
     pub(crate) server: usize,
     pub(crate) key: String,
-    pub(crate) sent: Moment,
+    pub(crate) sent: WallTime,
     /// The time of the confirmation, or the error.
-    pub(crate) result: Result<Moment, String>,
+    pub(crate) result: Result<WallTime, String>,
 }
 
 /// A time in which no server confirmed a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct Gap {
-    pub(crate) from: Moment,
-    pub(crate) to: Option<Moment>,
+    pub(crate) from: WallTime,
+    pub(crate) to: Option<WallTime>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Truth {
-    pub(crate) events: Vec<(Moment, String)>,
+    pub(crate) events: Vec<(WallTime, String)>,
     pub(crate) writes: Vec<Write>,
     /// The longest time for which this machine kept a thread of the case waiting.
     pub(crate) longest_stall: Duration,
@@ -72,9 +72,9 @@ impl Journal {
         let journal = self.clone();
         thread::spawn(move || {
             loop {
-                let before = Moment::now();
+                let before = WallTime::now();
                 thread::sleep(PAUSE);
-                let stall = Moment::now().since(before).saturating_sub(PAUSE);
+                let stall = WallTime::now().since(before).saturating_sub(PAUSE);
                 let mut truth = journal.lock();
                 truth.longest_stall = truth.longest_stall.max(stall);
             }
@@ -82,17 +82,17 @@ impl Journal {
     }
 
     pub(crate) fn note(&self, text: impl Into<String>) {
-        self.lock().events.push((Moment::now(), text.into()));
+        self.lock().events.push((WallTime::now(), text.into()));
     }
 }
 
 impl Truth {
     /// Returns the pauses between confirmations in which a write failed. Slow writes that all succeed are no gap.
-    pub(crate) fn gaps(&self, end: Moment) -> Vec<Gap> {
+    pub(crate) fn gaps(&self, end: WallTime) -> Vec<Gap> {
         let mut confirmed: Vec<_> = self.writes.iter().filter_map(|write| write.result.clone().ok()).collect();
         confirmed.retain(|moment| *moment <= end);
         confirmed.sort();
-        let pause = |(index, &from): (usize, &Moment)| Gap { from, to: confirmed.get(index + 1).copied() };
+        let pause = |(index, &from): (usize, &WallTime)| Gap { from, to: confirmed.get(index + 1).copied() };
         let is_gap = |gap: &Gap| {
             let to = gap.to.unwrap_or(end);
             let failed = |write: &Write| write.result.is_err() && (gap.from..to).contains(&write.sent);
@@ -102,7 +102,7 @@ impl Truth {
     }
 
     /// Returns the text of `truth.txt`. A failed write has the time of its request, and any other that of its answer.
-    pub(crate) fn text(&self, names: &[String], end: Moment) -> String {
+    pub(crate) fn text(&self, names: &[String], end: WallTime) -> String {
         let time = |write: &Write| write.result.clone().unwrap_or(write.sent);
         let mut writes: Vec<_> = self.writes.iter().collect();
         writes.sort_by_key(|write| write.sent);
@@ -129,8 +129,8 @@ impl Truth {
 pub(crate) mod tests {
     use super::*;
 
-    pub(crate) fn at(millis: u64) -> Moment {
-        Moment(SystemTime::UNIX_EPOCH + Duration::from_millis(millis))
+    pub(crate) fn at(millis: u64) -> WallTime {
+        WallTime(SystemTime::UNIX_EPOCH + Duration::from_millis(millis))
     }
 
     /// Takes the server, the time of the request and the time of the confirmation of each write.

@@ -7,7 +7,7 @@ use raftarium_sim::whiteboard::Outcome;
 use raftarium_sim::{FollowerView, LossReason, Missing, Rule, ServerView, TraceEvent};
 use serde::Deserialize;
 
-use super::moment::Moment;
+use super::moment::StoppedRun;
 
 /// A condition of a scenario, or a statement that these conditions can't express.
 #[derive(Debug, PartialEq, Deserialize)]
@@ -65,7 +65,7 @@ impl Fact {
     }
 }
 
-impl Moment {
+impl StoppedRun {
     pub(super) fn shows_all(&self, facts: &[Fact]) -> bool {
         facts.iter().all(|fact| self.shows(fact))
     }

@@ -11,7 +11,7 @@ use raftarium_sim::{Missing, Timeline};
 use raftarium_tests::read_static;
 
 /// A run that is stopped after one of its steps or beats.
-pub(super) struct Moment {
+pub(super) struct StoppedRun {
     pub(super) timeline: Timeline,
     /// The time at which the displayed step began.
     pub(super) step_began: Instant,
@@ -23,11 +23,11 @@ pub(super) struct Moment {
 
 /// The opening moment of a run, and the moments from which its facts must tell it apart.
 pub(super) struct Opening {
-    pub(super) shown: Moment,
+    pub(super) shown: StoppedRun,
     /// The start of the run, unless the run opens there.
-    pub(super) start: Option<Moment>,
+    pub(super) start: Option<StoppedRun>,
     /// The same steps by Raft's own rules, if a board has changed them.
-    pub(super) unchanged: Option<Moment>,
+    pub(super) unchanged: Option<StoppedRun>,
 }
 
 impl Opening {
@@ -63,8 +63,8 @@ impl Opening {
         let scenario = Scenario::from_json(&text).expect("it was read as a lesson");
         let missing = if beat.until >= outcome.at { scenario.missing } else { None };
         Ok(Self {
-            shown: Moment { timeline, step_began: beat.from, missing, answer: None },
-            start: Some(Moment { timeline: start, step_began: Instant::ZERO, missing: None, answer: None }),
+            shown: StoppedRun { timeline, step_began: beat.from, missing, answer: None },
+            start: Some(StoppedRun { timeline: start, step_began: Instant::ZERO, missing: None, answer: None }),
             unchanged: None,
         })
     }
@@ -79,20 +79,20 @@ impl Opening {
             return Err(format!("the board has only {} steps", board.lines.len()));
         }
 
-        let mut opening = Self { shown: Moment::of_board(board.clone(), step)?, start: None, unchanged: None };
+        let mut opening = Self { shown: StoppedRun::of_board(board.clone(), step)?, start: None, unchanged: None };
         if step > 0 {
-            opening.start = Some(Moment::of_board(board.clone(), 0)?);
+            opening.start = Some(StoppedRun::of_board(board.clone(), 0)?);
         }
         if !board.changes.is_empty() {
             let mut unchanged = board;
             unchanged.changes = Mistakes::NONE;
-            opening.unchanged = Some(Moment::of_board(unchanged, step)?);
+            opening.unchanged = Some(StoppedRun::of_board(unchanged, step)?);
         }
         Ok(opening)
     }
 }
 
-impl Moment {
+impl StoppedRun {
     /// Replays a board as a scenario, so that the conditions of scenarios apply to it.
     fn of_board(board: Board, step: usize) -> Result<Self, String> {
         let whiteboard = Whiteboard::at(board, step);
@@ -107,7 +107,7 @@ impl Moment {
 }
 
 /// Describes the servers, for the author of a false fact.
-impl fmt::Display for Moment {
+impl fmt::Display for StoppedRun {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for server in self.timeline.view().servers {
             let log: Vec<u64> = server.log.iter().map(|entry| entry.id.term.0).collect();

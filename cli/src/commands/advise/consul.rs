@@ -4,7 +4,7 @@
 use raftarium_ops::Step;
 use raftarium_sim::core::NodeId;
 
-use super::moment::Moment;
+use super::before_step::BeforeStep;
 use crate::text::quote;
 
 /// The functions of the script.
@@ -80,12 +80,12 @@ compare() {
 }"#;
 
 /// Returns the commands of a step.
-pub(super) fn commands(moment: &Moment<'_>, step: Step) -> Vec<String> {
-    let cluster = moment.cluster;
+pub(super) fn commands(before: &BeforeStep<'_>, step: Step) -> Vec<String> {
+    let cluster = before.cluster;
     let name = |id: NodeId| quote(cluster.name(id));
     let ask = |text: String| format!("ask {}", quote(&text));
     let step_down = |old: NodeId| {
-        let next = moment.successor(old).filter(|_| moment.voters.contains(&old));
+        let next = before.successor(old).filter(|_| before.voters.contains(&old));
         next.map(|next| format!("step_down {} {}", name(old), name(next)))
     };
     // A successor can have the same name.
@@ -95,12 +95,12 @@ pub(super) fn commands(moment: &Moment<'_>, step: Step) -> Vec<String> {
     };
     match step {
         Step::AddLearner(new) => {
-            let known = moment.successor(new).map(|id| &*cluster.server(id).address).unwrap_or_default();
+            let known = before.successor(new).map(|id| &*cluster.server(id).address).unwrap_or_default();
             let join = known.rsplit_once(':').map_or("ADDRESS", |(host, _)| host);
             let (is_open, new) = (format!("! {}", is_member(new)), cluster.name(new));
             let start =
                 format!("On {new}, run: consul agent -server -node={new} -retry-join={join} -data-dir=EMPTY_FOLDER");
-            moment.once(&is_open, [ask(start)])
+            before.once(&is_open, [ask(start)])
         }
         // Consul removes a voter that is down for long, and lets it vote again later.
         Step::CatchUp(server) if cluster.voters.contains(&server) => {
@@ -122,21 +122,21 @@ pub(super) fn commands(moment: &Moment<'_>, step: Step) -> Vec<String> {
                 false => format!("consul force-leave {}", name(server)),
             };
             // Consul can force a server to leave only after it has noticed the failure.
-            moment
+            before
                 .once(&is_member(server), [format!("while {}; do {remove} || true; sleep 1; done", is_member(server))])
         }
         Step::Remove(server) => {
             let leave = ask(format!("On {}, run: consul leave", cluster.name(server)));
             let wait = format!("while {}; do sleep 1; done", is_member(server));
-            moment.once(&is_member(server), step_down(server).into_iter().chain([leave, wait]))
+            before.once(&is_member(server), step_down(server).into_iter().chain([leave, wait]))
         }
         Step::Restart(server) => {
             let restart = ask(format!("Restart Consul on {}.", cluster.name(server)));
-            moment.expect().into_iter().chain(step_down(server)).chain([restart]).collect()
+            before.expect().into_iter().chain(step_down(server)).chain([restart]).collect()
         }
         Step::HandOver { to } => {
             let old = cluster.leader.map_or_else(String::new, name);
-            moment.once(&format!("is_member {old}"), [format!("step_down {old} {}", name(to))])
+            before.once(&format!("is_member {old}"), [format!("step_down {old} {}", name(to))])
         }
     }
 }

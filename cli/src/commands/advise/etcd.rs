@@ -3,7 +3,7 @@
 use raftarium_ops::Step;
 use raftarium_sim::core::NodeId;
 
-use super::moment::Moment;
+use super::before_step::BeforeStep;
 use crate::error::Error;
 use crate::text::quote;
 
@@ -117,20 +117,20 @@ change() {
 }"#;
 
 /// Returns the commands of a step.
-pub(super) fn commands(moment: &Moment<'_>, step: Step) -> Result<Vec<String>, Error> {
-    let cluster = moment.cluster;
+pub(super) fn commands(before: &BeforeStep<'_>, step: Step) -> Result<Vec<String>, Error> {
+    let cluster = before.cluster;
     // etcd chooses the ID of a new member, so the script asks for it.
     let id = |id: NodeId| match &*cluster.server(id).id {
         "" => format!("\"$(id_of {})\"", quote(cluster.name(id))),
         known => quote(known),
     };
     let step_down = |old: NodeId| {
-        let next = moment.successor(old).filter(|_| moment.voters.contains(&old));
+        let next = before.successor(old).filter(|_| before.voters.contains(&old));
         next.map(|next| format!("step_down {} {}", id(old), id(next)))
     };
     let remove = |old: NodeId| {
         let commands = step_down(old).into_iter().chain([format!("change remove {}", id(old))]);
-        moment.once(&format!("is_member {}", id(old)), commands)
+        before.once(&format!("is_member {}", id(old)), commands)
     };
     Ok(match step {
         Step::AddLearner(new) => {
@@ -143,12 +143,12 @@ pub(super) fn commands(moment: &Moment<'_>, step: Step) -> Result<Vec<String>, E
             let end = if name.starts_with('-') { " -- " } else { " " };
             let (name, address) = (quote(name), quote(address));
             let add = format!("change add --learner --peer-urls={address}{end}{name}");
-            [moment.once(&format!("! has_address {address}"), [add]), vec![format!("settings {name} {address}")]]
+            [before.once(&format!("! has_address {address}"), [add]), vec![format!("settings {name} {address}")]]
                 .concat()
         }
         Step::CatchUp(server) => vec![format!("until has_log {}; do sleep 1; done", id(server))],
         Step::Promote(server) => {
-            moment.once(&format!("is_learner {}", id(server)), [format!("change promote {}", id(server))])
+            before.once(&format!("is_learner {}", id(server)), [format!("change promote {}", id(server))])
         }
         Step::Demote(server) => {
             let remark = "# etcd can't make a voter a learner. Remove it, and add it again with an empty folder.";
@@ -157,11 +157,11 @@ pub(super) fn commands(moment: &Moment<'_>, step: Step) -> Result<Vec<String>, E
         Step::Remove(server) => remove(server),
         Step::Restart(server) => {
             let text = format!("Restart etcd on {}.", cluster.name(server));
-            moment.expect().into_iter().chain(step_down(server)).chain([format!("ask {}", quote(&text))]).collect()
+            before.expect().into_iter().chain(step_down(server)).chain([format!("ask {}", quote(&text))]).collect()
         }
         Step::HandOver { to } => {
             let old = cluster.leader.map_or_else(String::new, id);
-            moment.once(&format!("is_member {old}"), [format!("step_down {old} {}", id(to))])
+            before.once(&format!("is_member {old}"), [format!("step_down {old} {}", id(to))])
         }
     })
 }

@@ -3,8 +3,8 @@
 use raftarium_ops::Step;
 use raftarium_sim::core::NodeId;
 
+use super::before_step::BeforeStep;
 use super::cluster::{Cluster, System};
-use super::moment::Moment;
 use super::{consul, etcd};
 use crate::error::Error;
 use crate::text::plain;
@@ -79,10 +79,10 @@ pub(super) fn commands(cluster: &Cluster, system: System, steps: &[Step]) -> Res
     let stay: Vec<NodeId> = voters.iter().copied().filter(|id| !leaves(id)).collect();
     let (mut all, mut count): (Vec<Vec<String>>, _) = (Vec::new(), cluster.voters.len());
     for &step in steps {
-        let moment = Moment { cluster, all: count, voters: voters.clone(), stay: stay.clone() };
+        let before = BeforeStep { cluster, all: count, voters: voters.clone(), stay: stay.clone() };
         let commands = match system {
-            System::Etcd => etcd::commands(&moment, step)?,
-            System::Consul => consul::commands(&moment, step),
+            System::Etcd => etcd::commands(&before, step)?,
+            System::Consul => consul::commands(&before, step),
             System::Nomad | System::Vault => return Err(Error::Usage(NO_SCRIPT.to_owned())),
         };
         all.push(all.is_empty().then(|| "begin".to_owned()).into_iter().chain(commands).collect());

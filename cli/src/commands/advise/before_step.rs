@@ -5,7 +5,7 @@ use raftarium_sim::core::NodeId;
 use super::cluster::Cluster;
 
 /// The state of the cluster before a step of the plan.
-pub(super) struct Moment<'a> {
+pub(super) struct BeforeStep<'a> {
     pub(super) cluster: &'a Cluster,
     /// The number of voters before this step.
     pub(super) all: usize,
@@ -15,7 +15,7 @@ pub(super) struct Moment<'a> {
     pub(super) stay: Vec<NodeId>,
 }
 
-impl Moment<'_> {
+impl BeforeStep<'_> {
     /// Returns the check before a step. A server can fail between the plan and this step. Without a majority, there is
     /// nothing to lose.
     pub(super) fn expect(&self) -> Option<String> {
