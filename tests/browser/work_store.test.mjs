@@ -340,7 +340,12 @@ function contentOf(key, text) {
   return text.startsWith("{") ? JSON.parse(text) : text;
 }
 
-for (const sample of ["data/saved-state/0.1.0.json", "data/saved-state/0.1.1.json", "data/saved-state/0.1.2.json", "data/saved-state/0.1.3.json"]) {
+for (const sample of [
+  "data/saved-state/0.1.0.json",
+  "data/saved-state/0.1.1.json",
+  "data/saved-state/0.1.2.json",
+  "data/saved-state/0.1.3.json",
+]) {
   test(`the work in the released storage ${sample} reaches another browser, whole`, async () => {
     const items = JSON.parse(released(sample));
     const fresh = browser();
