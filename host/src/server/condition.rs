@@ -142,7 +142,8 @@ impl fmt::Display for Halt {
                  commands, for example through an old copy of a folder, and this server may have their last copy. Stop it, and \
                  copy its folder. To save these commands, take a backup on another server, stop all servers, run `recover FOLDER` \
                  here, start this server, and `add` new servers. Never start the others again. The commands that only they have \
-                 are then only in that backup. To continue with the data of the others instead, `replace` this server"
+                 are then only in that backup. To continue with the data of the others instead, `replace` this server. \
+                 The indexes of the lost commands are then used twice, so fencing tokens can repeat"
             ),
             Self::AwaitsSkip(entry) => write!(
                 f,

@@ -80,6 +80,7 @@ impl Loss {
             status(&keeper).problems.into_iter().find(|problem| problem.kind == "halted")
         });
         assert!(problem.text.contains("`recover FOLDER`"), "{}", problem.text);
+        assert!(problem.text.ends_with("fencing tokens can repeat"), "{}", problem.text);
         assert!(matches!(keeper.apply("later".into()).wait(), Err(Error::Stopped(_))));
         assert!(matches!(keeper.rebuild().wait(), Err(Error::Refused(_))));
 
