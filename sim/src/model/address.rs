@@ -5,7 +5,7 @@ use core::fmt;
 use raftarium_core::NodeId;
 use serde::{Deserialize, Serialize};
 
-/// Identifies a client.
+/// Identifies a client. The first client is `ClientId(1)`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct ClientId(pub u32);
 

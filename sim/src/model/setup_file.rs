@@ -387,7 +387,7 @@ fn names(membership: &Membership) -> Option<(Vec<Name>, Vec<Name>)> {
 macro_rules! raft {
     ($($(#[$doc:meta])* $name:ident: $type:ty $(=> $into:ident)?),* $(,)?) => {
         /// The Raft settings of a scenario. The defaults follow Figure 2 of the paper: no PreVote, no CheckQuorum, and
-        /// no no-op from a new leader. See [`Settings`] for the meaning of each field.
+        /// no no-op from a new leader. [`Settings`](crate::core::Settings) explains each field.
         #[derive(Clone, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
         #[serde(deny_unknown_fields)]
         pub struct Raft {
