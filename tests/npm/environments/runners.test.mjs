@@ -6,8 +6,12 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { test } from "node:test";
 
-import { codeBlocks, releasedPrograms, repository } from "../harness.mjs";
+import { codeBlocks } from "../harness.mjs";
 import { project, run } from "./harness.mjs";
+
+// These tests run in their own folder, so the paths of `../harness.mjs`, which expects a copy, don't fit.
+const repository = path.join(import.meta.dirname, "../../..");
+const releasedPrograms = path.join(repository, "tests/released/programs");
 
 /** Today's examples, and those of the last release. */
 const SOURCES = [
