@@ -5,6 +5,8 @@ mod episodes;
 pub(crate) mod links;
 #[doc(hidden)]
 pub mod packet;
+#[doc(hidden)]
+pub mod repair;
 mod sentence;
 
 use alloc::format;

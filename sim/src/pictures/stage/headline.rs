@@ -2,7 +2,9 @@
 
 use alloc::rc::Rc;
 use alloc::string::String;
+use alloc::vec::Vec;
 
+use crate::story::repair::Repair;
 use crate::story::{Line, Meter, Story};
 use crate::world::view::View;
 
@@ -13,6 +15,8 @@ pub struct Headline {
     pub line: Rc<Line>,
     /// The meter beside it in the lab.
     pub meter: Option<Rc<Meter>>,
+    /// The repairs that the logs show, in the order of their followers.
+    pub repairs: Rc<Vec<Repair>>,
     /// The number of words that have appeared in this run's headlines so far. A first sentence that stays counts once.
     pub words_shown: u64,
 }
@@ -22,7 +26,12 @@ impl Headline {
     #[must_use]
     pub fn new(story: &Story, view: &View) -> Self {
         let line = story.headline(view);
-        Self { words_shown: words(&line.text), meter: story.meter(view, &line).map(Rc::new), line: Rc::new(line) }
+        Self {
+            words_shown: words(&line.text),
+            meter: story.meter(view, &line).map(Rc::new),
+            repairs: Rc::default(),
+            line: Rc::new(line),
+        }
     }
 
     /// Follows the story to the moment of `view`.
