@@ -74,7 +74,7 @@ pub use {
     checks::linear,
     explanations::{figure, hindsight},
     model::{kv::Kv, order::Order, paper, reason},
-    pictures::{chart, notation, stage},
+    pictures::{chart, notation, panel, stage},
     timeline::compare::{self, Lockstep, Parting},
     world::{backlog::QueueStatus, driver::Driver, members::Members},
 };

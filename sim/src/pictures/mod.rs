@@ -2,4 +2,5 @@
 
 pub mod chart;
 pub mod notation;
+pub mod panel;
 pub mod stage;

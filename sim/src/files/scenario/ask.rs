@@ -60,6 +60,33 @@ pub struct Focus {
     pub entry: Option<LogIndex>,
 }
 
+/// The picture beside the ring.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Panel {
+    /// The logs, if the run has entries.
+    #[default]
+    Logs,
+    /// The servers as followers, candidates and leaders, as in Figure 4 of the paper.
+    Roles,
+    /// The requests of the clients over time.
+    Clients,
+}
+
+impl TryFrom<String> for Panel {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        match text.as_str() {
+            "logs" => Ok(Self::Logs),
+            "roles" => Ok(Self::Roles),
+            "clients" => Ok(Self::Clients),
+            _ => Err(alloc::format!("`{text}` is no panel: use `logs`, `roles` or `clients`")),
+        }
+    }
+}
+
 impl From<Focus> for String {
     fn from(Focus { server, entry }: Focus) -> Self {
         entry.map_or_else(|| alloc::format!("{server}"), |entry| alloc::format!("{server}/{entry}"))

@@ -36,7 +36,7 @@ pub use crate::model::name::{Ms, Name};
 pub use crate::model::setup_file::{Entry, PutEntry, Raft, Start, VotersEntry, World};
 pub use act::Act;
 #[cfg(feature = "lessons")]
-pub use ask::{Answer, Ask, Focus};
+pub use ask::{Answer, Ask, Focus, Panel};
 pub use condition::{Condition, EventKind, Fate, Number, Output, Packets, Range};
 pub use group::Group;
 #[doc(hidden)]
@@ -152,6 +152,10 @@ pub struct Step {
     #[cfg(feature = "lessons")]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub focus: Vec<Focus>,
+    /// The picture beside the ring, from this step until another step chooses one.
+    #[cfg(feature = "lessons")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub panel: Option<Panel>,
     /// A question for readers. A step with a question has no acts.
     #[cfg(feature = "lessons")]
     #[serde(skip_serializing_if = "Option::is_none")]

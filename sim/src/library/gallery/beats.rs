@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use raftarium_core::{Instant, NodeId};
 
 use super::LessonError;
-use crate::files::scenario::{Ask, Focus, Group, Played, Scenario};
+use crate::files::scenario::{Ask, Focus, Group, Panel, Played, Scenario};
 use crate::model::run::Run;
 use crate::story::commanded;
 
@@ -33,6 +33,8 @@ pub struct Beat {
     pub since: Instant,
     /// The objects that the picture points at.
     pub focus: Vec<Focus>,
+    /// The picture beside the ring.
+    pub panel: Panel,
     /// The question at the end of the text.
     pub question: Option<Question>,
 }
@@ -87,7 +89,10 @@ impl Path {
             path.add(Instant::ZERO, intro);
         }
         let begins = known.checked_sub(1).and_then(|last| reached.get(last)).map_or(Instant::ZERO, |last| last.at);
+        let mut panel = scenario.steps.iter().take(known).rev().find_map(|step| step.panel).unwrap_or_default();
         for (number, (step, now)) in scenario.steps.iter().zip(reached).enumerate().skip(known) {
+            panel = step.panel.unwrap_or(panel);
+
             // The introduction lasts until the first event.
             let is_first = number == 0 && step.when.is_none();
             if !is_story || step.say.is_none() || is_first {
@@ -105,12 +110,13 @@ impl Path {
             if let Some(last) = path.beats.last_mut().filter(|last| joins && last.question.is_none()) {
                 last.question = question;
                 last.focus.extend(&step.focus);
+                last.panel = step.panel.unwrap_or(last.panel);
                 continue;
             }
             let beat = path.add(until, says);
             beat.from = if is_story { beat.from.max(begins) } else { now.at };
             beat.since = now.at;
-            (beat.focus, beat.question) = (step.focus.clone(), question);
+            (beat.focus, beat.panel, beat.question) = (step.focus.clone(), panel, question);
         }
         Ok(path)
     }
@@ -125,7 +131,8 @@ impl Path {
     /// Adds a beat, which begins where the previous one stops.
     pub(super) fn add(&mut self, until: Instant, says: String) -> &mut Beat {
         let from = self.beats.last().map_or(Instant::ZERO, |beat| beat.until);
-        self.beats.push(Beat { says, from, until, since: from, focus: Vec::new(), question: None });
+        let panel = self.beats.last().map_or(Panel::Logs, |beat| beat.panel);
+        self.beats.push(Beat { says, from, until, since: from, focus: Vec::new(), panel, question: None });
         self.beats.last_mut().expect("just added")
     }
 }

@@ -112,7 +112,7 @@ pub(super) fn tickets(state: &State) -> Option<Html> {
 }
 
 fn classes(state: &State) -> Classes {
-    let is_reading = matches!(state.panels.table, Table::History | Table::Messages | Table::Events);
+    let is_reading = state.panels.table.tab() != Table::Logs;
     classes!(
         "places",
         "staged",

@@ -6,6 +6,7 @@ pub(crate) mod header;
 pub(crate) mod library;
 pub(crate) mod logs;
 pub(crate) mod moves;
+pub(crate) mod panels;
 pub(crate) mod paste;
 pub(crate) mod pictures;
 pub(crate) mod pointing;

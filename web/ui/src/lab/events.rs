@@ -1,4 +1,4 @@
-//! The tab "Events": everything that has happened, one event in each line.
+//! "All events" in the tab "History": everything that has happened, one event in each line.
 
 use raftarium_sim::core::{Instant, NodeId};
 use raftarium_sim::why::Question;

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::common::panels::panel;
 use crate::facts::numbering::Numbering;
 use crate::lab::data::Machines;
 use crate::lab::events::Events;
@@ -20,18 +21,20 @@ const VIEW: &str = "view";
 /// Each view, with the id and the name of its tab.
 const TABS: [(Table, &str, &str); 5] = [
     (Table::Logs, "tab-logs", "Logs"),
-    (Table::History, "tab-history", "History"),
-    (Table::Data, "tab-data", "Data"),
+    (Table::Roles, "tab-roles", "Roles"),
+    (Table::Clients, "tab-clients", "Clients"),
     (Table::Messages, "tab-messages", "Messages"),
-    (Table::Events, "tab-events", "Events"),
+    (Table::History, "tab-history", "History"),
 ];
 
 /// Returns the tabs and the open view. `logs` has the logs of one cluster, or of both in a comparison.
 pub(crate) fn views(state: &State, story: &story::Props, logs: Html) -> Html {
-    let (open, tab, _) = TABS.into_iter().find(|(table, ..)| *table == state.panels.table).unwrap_or(TABS[0]);
+    let table = state.panels.table;
+    let (open, tab, _) = TABS.into_iter().find(|(tab, ..)| *tab == table.tab()).unwrap_or(TABS[0]);
 
-    let view = match open {
+    let view = match table {
         Table::Logs | Table::Tickets => logs,
+        Table::Roles | Table::Clients => panel(table, &state.shown()).unwrap_or(logs),
         Table::History => html! { <History ..story.clone() /> },
         Table::Data => html! { <Machines view={Rc::clone(&state.shown().run.view)} /> },
         Table::Messages => html! { <SpaceTime state={state.clone()} /> },
@@ -40,7 +43,12 @@ pub(crate) fn views(state: &State, story: &story::Props, logs: Html) -> Html {
     html! {
         <div class="views">
             <Tabs {open} cluster={compared_cluster(state)} />
-            <div id={VIEW} role="tabpanel" aria-labelledby={tab}>{ view }</div>
+            <div id={VIEW} role="tabpanel" aria-labelledby={tab}>
+                if open == Table::History {
+                    <Detail has_all={table == Table::Events} />
+                }
+                { view }
+            </div>
         </div>
     }
 }
@@ -50,8 +58,8 @@ fn compared_cluster(state: &State) -> Option<&'static str> {
     state.run.other.as_ref()?;
     match state.panels.table {
         Table::Logs | Table::Tickets => None,
-        Table::History | Table::Data | Table::Events if state.panels.side == Side::B => Some("Cluster B"),
-        Table::History | Table::Data | Table::Events | Table::Messages => Some("Cluster A"),
+        table if table != Table::Messages && state.panels.side == Side::B => Some("Cluster B"),
+        _ => Some("Cluster A"),
     }
 }
 
@@ -63,6 +71,21 @@ fn events(state: &State) -> Html {
             servers={state.run.view.servers.len()}
             numbering={Numbering::of(&state.run.view)}
         />
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct DetailProps {
+    has_all: bool,
+}
+
+/// The switch between the sentences of the history and all its events.
+#[component]
+fn Detail(DetailProps { has_all }: &DetailProps) -> Html {
+    let other = if *has_all { Table::History } else { Table::Events };
+    let onclick = on(&use_dispatch(), PanelAction::ShowTable(other));
+    html! {
+        <button type="button" id="all-events" class="chip" aria-pressed={has_all.to_string()} {onclick}>{ "All events" }</button>
     }
 }
 

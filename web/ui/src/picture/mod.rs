@@ -1,6 +1,7 @@
 //! The pictures that the places share. They take plain data and callbacks.
 
 pub(crate) mod logs;
+pub(crate) mod panel;
 pub(crate) mod primer;
 pub(crate) mod ring;
 pub(crate) mod stage;

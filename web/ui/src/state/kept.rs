@@ -7,11 +7,13 @@ use crate::state::address::{self, AddressContent};
 use crate::state::{Panels, Playback, Speed, Table};
 
 /// The stored words for the tabs. Earlier versions could store several of them, and then the first one counts.
-const TABS: [(&str, Table); 4] = [
+const TABS: [(&str, Table); 6] = [
     ("events", Table::Events),
     ("space-time", Table::Messages),
     ("machines", Table::Data),
     ("history", Table::History),
+    ("roles", Table::Roles),
+    ("clients", Table::Clients),
 ];
 
 /// Versions up to 0.1.3 stored this speed for every visitor. So it counts only together with the word [`CHOSEN`].
@@ -120,6 +122,13 @@ mod tests {
         Settings::read(&text).apply(&mut next.playback, &mut next.panels);
         assert_eq!(settings(&next), settings(&state));
         assert_ne!(settings(&state), settings(&start()));
+    }
+
+    #[test]
+    fn each_view_survives_storage() {
+        for table in [Table::Roles, Table::Clients, Table::Messages, Table::History, Table::Events, Table::Data] {
+            assert_eq!(Settings::read(&Settings { table, ..Settings::read("") }.to_text()).table, table);
+        }
     }
 
     #[test]

@@ -1,5 +1,6 @@
 //! The view beside or below the cluster. In the lab, tabs choose it.
 
+use raftarium_sim::scenario::Panel;
 use raftarium_sim::{Command, Run};
 
 /// The table that is visible.
@@ -7,12 +8,17 @@ use raftarium_sim::{Command, Run};
 pub(crate) enum Table {
     #[default]
     Logs,
+    /// The servers in the boxes of Figure 4.
+    Roles,
+    /// The requests of the clients over time.
+    Clients,
     /// The sentences of the story.
     History,
-    /// The state machines.
+    /// The state machines. They open from the logs.
     Data,
     /// The messages over time.
     Messages,
+    /// Every event. The events open from the history.
     Events,
     /// Tickets, sold with and without Raft. The lab shows the logs instead, and has the tickets in a panel.
     Tickets,
@@ -23,6 +29,24 @@ impl Table {
     pub(crate) fn of(run: &Run) -> Self {
         let sells = run.commands.iter().any(|timed| matches!(timed.command, Command::ChangeLocally { .. }));
         if sells { Self::Tickets } else { Self::Logs }
+    }
+
+    /// Returns the table that a lesson has chosen.
+    pub(crate) const fn of_panel(panel: Panel) -> Self {
+        match panel {
+            Panel::Roles => Self::Roles,
+            Panel::Clients => Self::Clients,
+            _ => Self::Logs,
+        }
+    }
+
+    /// Returns the table whose tab is selected while this table is visible.
+    pub(crate) const fn tab(self) -> Self {
+        match self {
+            Self::Data | Self::Tickets => Self::Logs,
+            Self::Events => Self::History,
+            Self::Logs | Self::Roles | Self::Clients | Self::History | Self::Messages => self,
+        }
     }
 
     /// Returns this table, unless only one of the old run and the new one is about tickets.

@@ -70,7 +70,15 @@ mod tests {
         ];
         for (says, expected) in cases {
             let now = view.now;
-            let beat = Beat { says: says.into(), from: now, until: now, since: now, focus: Vec::new(), question: None };
+            let beat = Beat {
+                says: says.into(),
+                from: now,
+                until: now,
+                since: now,
+                focus: Vec::new(),
+                panel: raftarium_sim::scenario::Panel::Logs,
+                question: None,
+            };
             assert_eq!(first_in_question(&beat, &view, 5), expected, "{says}");
         }
     }

@@ -20,6 +20,7 @@ use yew::prelude::*;
 use crate::browser::element;
 use crate::browser::focus::recover;
 use crate::common::cluster::meter;
+use crate::common::panels::panel;
 use crate::common::pictures::{RingAndLogs, use_ring_and_logs};
 use crate::learn::player::{Caption, Player, notice, pictures};
 use crate::learn::task;
@@ -29,7 +30,7 @@ use crate::picture::steps::{StepBar, StepButton};
 use crate::picture::words::Words;
 use crate::state::learn::lesson::LessonState;
 use crate::state::learn::tour::Tour;
-use crate::state::{Activity, Dispatch, State, use_dispatch};
+use crate::state::{Activity, Dispatch, State, Table, use_dispatch};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -54,7 +55,9 @@ pub(crate) fn Lesson(props: &Props) -> Html {
     let (state, dispatch) = (&props.state, use_dispatch());
     let calm = use_memo(state.panel_version, |_| State::clone(state));
     let RingAndLogs { ring, logs } = use_ring_and_logs(state, &calm);
-    let table = props.table.clone().or_else(|| state.place.has_logs().then_some(logs));
+    let chosen = state.place.lesson().and_then(LessonState::shown).map(|beat| Table::of_panel(beat.panel));
+    let table = props.table.clone().or_else(|| panel(chosen?, &calm));
+    let table = table.or_else(|| state.place.has_logs().then_some(logs));
     let cluster = html! { <>{ ring }{ table }</> };
 
     let activity = state.place.activity();

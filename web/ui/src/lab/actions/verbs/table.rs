@@ -191,6 +191,8 @@ pub(crate) static VERBS: &[Verb] = &[
     cluster(Time, ("Previous mark", "Go to the previous mark"), "Marks are elections, commits, crashes and faults.", "jump leader change election fault back", |_| PlaybackAction::JumpBack.into()),
     cluster(Time, ("Faster", "Play faster"), "The simulation runs at the next higher speed.", "speed quick", |_| PlaybackAction::Faster.into()),
     cluster(Time, ("Slower", "Play slower"), "The simulation runs at the next lower speed.", "speed slow motion", |_| PlaybackAction::Slower.into()),
+    cluster(Page, ("Roles", "Show or hide the roles"), "The servers move between follower, candidate and leader, as in Figure 4 of the paper.", "view states transitions diagram", |scene| scene.toggle(Table::Roles)).key("r"),
+    cluster(Page, ("Clients", "Show or hide the clients’ requests"), "A bar for each request, and an order that explains the answers.", "view linearizable linearizability consistency", |scene| scene.toggle(Table::Clients)).key("l"),
     cluster(Page, ("Messages", "Show or hide the messages"), "A diagram with a line for each server, and an arrow for each message.", "over space-time diagram sequence chart view lamport arrows timeline", |scene| scene.toggle(Table::Messages)).key("d"),
     cluster(Page, ("History", "Show or hide the history"), "The earlier sentences take the place of the logs.", "view told transcript", |scene| scene.toggle(Table::History)),
     cluster(Page, ("Data", "Show or hide the data"), "The keys and values of each server take the place of the logs.", "view state machines keys values store content database", |scene| scene.toggle(Table::Data)).key("m"),

@@ -1,0 +1,9 @@
+//! Panels that stand beside the ring, as lists of positioned shapes.
+//!
+//! A panel is laid out here for the [`Room`] that a frontend has, so text is never scaled, and every frontend draws the
+//! same picture without deciding anything. Each panel keeps its labels in a `words.rs`, because a translation must come
+//! before the layout.
+
+mod shape;
+
+pub use shape::{Anchor, Bounds, Drawing, Finish, Form, Point, Room, Shape, Subject, Tone, point, text_width};

@@ -1,0 +1,15 @@
+//! The drawn panels, which can take the place of the logs in the lab and in a lesson.
+
+use yew::prelude::*;
+
+use crate::state::{State, Table};
+
+/// Returns the panel about the run of `state`. `None` if `table` is no drawn panel.
+pub(crate) fn panel(table: Table, state: &State) -> Option<Html> {
+    let _ = state;
+    match table {
+        Table::Roles => None,
+        Table::Clients => None,
+        Table::Logs | Table::History | Table::Data | Table::Messages | Table::Events | Table::Tickets => None,
+    }
+}
