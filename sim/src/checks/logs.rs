@@ -51,6 +51,12 @@ impl Logs {
         self.known.copy_bytes() + terms * size_of::<Term>() + self.seen.len() * size_of::<Seen>()
     }
 
+    /// Returns an entry that was in any log, and the term of the entry before it.
+    pub(super) fn entry(&self, id: EntryId) -> Option<(Entry, Term)> {
+        let (_, known) = self.known.get(id.index)?.iter().find(|(term, _)| *term == id.term)?;
+        Some((Entry { id, payload: known.payload.clone() }, known.before))
+    }
+
     pub(super) fn add_server(&mut self) {
         self.seen.push(Seen::default());
     }

@@ -245,6 +245,11 @@ impl Checks {
         self.committed.is(id)
     }
 
+    /// Returns an entry that was in any log, and the term of the entry before it.
+    pub(crate) fn entry(&self, id: EntryId) -> Option<(Entry, Term)> {
+        self.logs.entry(id)
+    }
+
     /// Returns the last entry that any server has committed.
     pub(crate) fn last_committed(&self) -> EntryId {
         self.committed.last()

@@ -299,6 +299,19 @@ impl World {
         view
     }
 
+    /// Returns the entries from `first` on of a log that has ended with `last`, even if no server has them any more.
+    pub(crate) fn entries_until(&self, mut last: EntryId, first: LogIndex) -> Vec<EntryView> {
+        let mut entries = Vec::new();
+        while last.index >= first
+            && let Some((entry, before)) = self.checks.entry(last)
+        {
+            entries.push(entry_view(&entry, self.is_recorded(), true, false, false));
+            last = EntryId::new(last.index.prev(), before);
+        }
+        entries.reverse();
+        entries
+    }
+
     pub(crate) fn server_view(&self, server: &Server, count: usize) -> ServerView {
         let (local, share) = self.local(server.id);
         let mut view = server.view(self.now(), local_view(&local, share), count);

@@ -29,7 +29,7 @@ impl Headline {
         Self {
             words_shown: words(&line.text),
             meter: story.meter(view, &line).map(Rc::new),
-            repairs: Rc::default(),
+            repairs: Rc::new(story.repairs(view)),
             line: Rc::new(line),
         }
     }
@@ -40,6 +40,10 @@ impl Headline {
         let meter = story.meter(view, &line);
         if meter.as_ref() != self.meter.as_deref() {
             self.meter = meter.map(Rc::new);
+        }
+        let repairs = story.repairs(view);
+        if repairs != *self.repairs {
+            self.repairs = Rc::new(repairs);
         }
         if line != *self.line {
             self.words_shown += words(&new_part(&line, &self.line));

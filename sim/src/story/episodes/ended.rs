@@ -55,9 +55,7 @@ impl Ended {
             && last.end.absorbs(&end)
         {
             // "Why?" must see the cluster after the whole action.
-            if matches!(end, EpisodeEnd::Happened(_)) {
-                (last.record, last.at) = (record.id, record.at);
-            }
+            (last.record, last.at) = (record.id, record.at);
             last.line = None;
             return last.began;
         }
@@ -127,7 +125,6 @@ impl EpisodeEnd {
     fn absorbs(&mut self, next: &Self) -> bool {
         match (self, next) {
             (Self::Happened(first), Self::Happened(next)) => first.absorbs(next),
-            (Self::CaughtUp(first), Self::CaughtUp(next)) => first.absorbs(next),
             _ => false,
         }
     }

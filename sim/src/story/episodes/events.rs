@@ -5,7 +5,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::time::Duration;
 
-use raftarium_core::{Event, LogIndex, NodeId, Role, StepDownReason};
+use raftarium_core::{Event, NodeId, Role, StepDownReason};
 
 use super::Topic;
 use super::servers::Servers;
@@ -13,7 +13,6 @@ use super::words::{Decided, Words, names};
 use crate::explanations::why::{Asks, Question, Thing};
 use crate::model::command::Command;
 use crate::model::reason::SNAPSHOT_RULE;
-use crate::model::text::entries;
 use crate::model::trace::{LossReason, Record, TraceEvent};
 use crate::story::{is_fault, is_new_server, is_restart, sentence_in};
 use crate::timeline::Timeline;
@@ -175,8 +174,9 @@ impl Happening {
         }
         match what {
             TraceEvent::Violated(violation) => words.add_rule(violation.rule.statement()),
-            TraceEvent::Commanded(Command::Compact { .. } | Command::RequestSnapshot { .. })
-            | TraceEvent::Node { event: Event::SnapshotInstalled { .. }, .. } => words.add_rule(SNAPSHOT_RULE),
+            TraceEvent::Commanded(Command::Compact { .. } | Command::RequestSnapshot { .. }) => {
+                words.add_rule(SNAPSHOT_RULE)
+            }
             _ => {}
         }
         words.has_effects = matches!(self.effect(), Some(Effect::Loss | Effect::Return | Effect::Distrust));
@@ -213,9 +213,6 @@ impl Happening {
             },
             TraceEvent::Commanded(Command::Transfer { server, to }) => {
                 format!("{server} begins to hand its leadership over to {to}.")
-            }
-            TraceEvent::Node { server, event: Event::SnapshotInstalled { last, .. } } => {
-                format!("{server} gets the leader’s snapshot in place of {}.", entries(LogIndex(1), last.index))
             }
             TraceEvent::Node { server, event: Event::PeerLostData { peer, .. } } => {
                 format!("{peer} has lost entries that it had confirmed, so {server} no longer trusts it.")
@@ -257,7 +254,6 @@ fn is_episode(record: &Record) -> bool {
         TraceEvent::Node { event, .. } => matches!(
             event,
             Event::SteppedDown { was: Role::Leader, .. }
-                | Event::SnapshotInstalled { .. }
                 | Event::Removed { .. }
                 | Event::PeerLostData { .. }
                 | Event::TransferEnded { .. }

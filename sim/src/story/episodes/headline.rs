@@ -1,8 +1,8 @@
 //! Chooses the one sentence that the stage shows.
 //!
 //! Only episodes since the last action count, which is a fault, a repair or a request. A request keeps the headline while
-//! a server works on it. Otherwise, the latest *result* wins, such as a victory or an answer. Side effects, such as the
-//! lost elections of an isolated server, show only as long as the action has no result.
+//! a server works on it. Otherwise, the latest *result* wins, such as a victory, an answer or the repair of a log.
+//! Side effects, such as the lost elections of an isolated server, show only as long as the action has no result.
 //!
 //! A fault, a repair and any other sentence that leaves the question open go on to say whether writes can commit, which
 //! [`standing`](super::standing) decides.
@@ -16,6 +16,7 @@ use alloc::vec::Vec;
 use raftarium_core::{Instant, Role};
 
 use super::campaign::Campaign;
+use super::catch_up;
 use super::election::Victory;
 use super::ended::EpisodeEnd;
 use super::events::{Effect, Happening};
@@ -33,6 +34,8 @@ use crate::model::trace::RecordId;
 #[derive(Clone, Copy)]
 enum Choice<'a> {
     Running(Running<'a>),
+    /// The running repairs of a leader.
+    Repair(&'a Line),
     Ended(&'a EpisodeEnd, &'a Line),
 }
 
@@ -45,10 +48,13 @@ enum Rank {
 struct HeadlineWriter<'a> {
     reader: &'a Reader,
     reach: Reach<'a>,
+    /// The sentence about the running repairs.
+    repair: Option<&'a Line>,
 }
 
 pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
-    let writer = HeadlineWriter { reader, reach };
+    let repair = catch_up::running(&reader.repairs, reach);
+    let writer = HeadlineWriter { reader, reach, repair: repair.as_ref() };
     let line = if reader.requests.is_stream(reach) { writer.during_stream() } else { writer.after_action() };
     line.unwrap_or_else(|| writer.at_rest())
 }
@@ -63,7 +69,7 @@ pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Optio
     }
 
     // A fault or a step-down can take the sentence while a vote goes on.
-    let writer = HeadlineWriter { reader, reach };
+    let writer = HeadlineWriter { reader, reach, repair: None };
     let is_open = |choice: Choice<'_>| writer.contenders(choice).is_some_and(|contenders| !contenders.is_empty());
     if let Some(Choice::Running(election)) = writer.best(RecordId(0), &is_open)
         && let Some(meter) = election.line(&reader.terms, reach).and_then(|line| line.meter)
@@ -95,7 +101,11 @@ impl<'a> HeadlineWriter<'a> {
                 }
                 _ => self.election_since(RecordId(0)).or_else(|| self.best(action, &|_| true))?,
             },
-            Some(pending) => return self.follow(pending),
+            // Entries that vanish from a log need their sentence, even during a request.
+            Some(pending) => match self.best(pending.news, &|choice| choice.replaces_entries()) {
+                Some(repair) => repair,
+                None => return self.follow(pending),
+            },
             None => self.best(action, &|_| true)?,
         };
         let line = self.line(choice)?;
@@ -114,7 +124,7 @@ impl<'a> HeadlineWriter<'a> {
             Choice::Running(Running::Election(it)) => {
                 it.term > server.term && !contenders(it, &self.reader.terms, self.reach).is_empty()
             }
-            Choice::Ended(..) | Choice::Running(_) => false,
+            Choice::Ended(..) | Choice::Running(_) | Choice::Repair(_) => false,
         };
         let Some(election) = self.best(pending.news, &is_won_or_open).filter(|_| line.detail().is_empty()) else {
             return Some(line);
@@ -155,8 +165,10 @@ impl<'a> HeadlineWriter<'a> {
     fn during_stream(&self) -> Option<Line> {
         let election = self.election_since(self.reader.last_fault);
         let latest = self.reader.requests.last_began.max(self.reader.last_fault);
-        let news = self
-            .best(latest, &|choice| matches!(choice, Choice::Ended(EpisodeEnd::Happened(_) | EpisodeEnd::Won(_), _)));
+        let news = self.best(latest, &|choice| {
+            choice.replaces_entries()
+                || matches!(choice, Choice::Ended(EpisodeEnd::Happened(_) | EpisodeEnd::Won(_), _))
+        });
         if let Some(choice) = election.or(news) {
             return self.line(choice);
         }
@@ -214,14 +226,17 @@ impl<'a> HeadlineWriter<'a> {
         let ended = self.reader.ended.episodes().map(|(end, line)| Choice::Ended(end, line));
         let running = Running::all(self.reader).into_iter().map(Choice::Running);
 
-        let recent = ended.chain(running).filter(|choice| choice.news() >= since && wanted(*choice));
+        let recent = ended
+            .chain(running)
+            .chain(self.repair.map(Choice::Repair))
+            .filter(|choice| choice.news() >= since && wanted(*choice));
         let ranked = recent.filter_map(|choice| Some((self.rank(choice)?, choice)));
         ranked.max_by_key(|(rank, choice)| (*rank, choice.news())).map(|(_, choice)| choice)
     }
 
     /// `None` if the sentence is out of date.
     fn rank(&self, choice: Choice<'_>) -> Option<Rank> {
-        let Self { reader, reach } = *self;
+        let Self { reader, reach, .. } = *self;
         let has_working_leader = reach.newest_leader().is_some_and(|leader| reach.lacks_for_commit(leader).is_none());
         let is_result = match choice {
             Choice::Running(Running::Election(campaign)) if self.follows_open_campaign(campaign) => return None,
@@ -229,7 +244,7 @@ impl<'a> HeadlineWriter<'a> {
                 !has_working_leader
                     || !contenders(campaign, &reader.terms, reach).is_empty() && reader.terms.losses == 0
             }
-            Choice::Running(Running::Request(_) | Running::Change(_)) => true,
+            Choice::Running(Running::Request(_) | Running::Change(_)) | Choice::Repair(_) => true,
             Choice::Ended(EpisodeEnd::Won(victory), _) => {
                 reach.leader(victory.campaign.candidate).filter(|leader| leader.term == victory.campaign.term)?;
                 true
@@ -243,7 +258,7 @@ impl<'a> HeadlineWriter<'a> {
             {
                 return None;
             }
-            Choice::Ended(EpisodeEnd::NotWon(_) | EpisodeEnd::PreVote(_) | EpisodeEnd::CaughtUp(_), _) => false,
+            Choice::Ended(EpisodeEnd::NotWon(_) | EpisodeEnd::PreVote(_), _) => false,
             Choice::Ended(EpisodeEnd::Happened(_), line) if line.topic == Topic::Broken => return None,
             // A later election has ended, so a fault or a repair is old news even when that leader is gone again.
             Choice::Ended(EpisodeEnd::Happened(happening), line) if happening.is_action() => {
@@ -256,7 +271,7 @@ impl<'a> HeadlineWriter<'a> {
                 has_working_leader || !self.has_lost_election()
             }
             Choice::Ended(EpisodeEnd::Happened(happening), _) => happening.is_result(),
-            Choice::Ended(EpisodeEnd::Answered { .. } | EpisodeEnd::Members(_), _) => true,
+            Choice::Ended(EpisodeEnd::Answered { .. } | EpisodeEnd::Members(_) | EpisodeEnd::CaughtUp(_), _) => true,
         };
         Some(if is_result { Rank::Result } else { Rank::SideEffect })
     }
@@ -364,6 +379,9 @@ impl<'a> HeadlineWriter<'a> {
             Choice::Ended(EpisodeEnd::NotWon(_) | EpisodeEnd::PreVote(_), line) => {
                 Some(self.with_warning(line.clone()))
             }
+            Choice::Repair(line) | Choice::Ended(EpisodeEnd::CaughtUp(_), line) => {
+                Some(self.with_warning(line.clone()))
+            }
             Choice::Ended(_, line) => Some(line.clone()),
         }
     }
@@ -380,7 +398,12 @@ impl Choice<'_> {
     const fn news(self) -> RecordId {
         match self {
             Self::Running(running) => running.news(),
-            Self::Ended(_, line) => line.record,
+            Self::Repair(line) | Self::Ended(_, line) => line.record,
         }
+    }
+
+    /// Whether this is the result of a repair that has deleted entries, or installed a snapshot.
+    fn replaces_entries(self) -> bool {
+        matches!(self, Self::Ended(EpisodeEnd::CaughtUp(result), _) if result.has_replaced())
     }
 }

@@ -1,6 +1,6 @@
-//! Tells a run as a story. Each election, request and change of the members is an *episode* with two sentences: one
-//! while it runs, and one for its result. A fault has one sentence. Counts that change quickly are not in the sentences, but
-//! in their meters.
+//! Tells a run as a story. Each election, request, repair and change of the members is an *episode* with two sentences:
+//! one while it runs, and one for its result. A fault has one sentence. Counts that change quickly are not in the sentences,
+//! but in their meters.
 //!
 //! A [`Story`] reads the trace up to the current moment of a timeline, and never beyond it. So it needs no history of its
 //! own: after a step back or a change of the branch, it reads the trace again. `reader.rs` finds the episodes in the trace.
@@ -15,12 +15,14 @@ mod catch_up;
 mod election;
 mod ended;
 mod events;
+mod gaps;
 mod headline;
 mod members;
 mod meter;
 mod proposal;
 mod reach;
 mod reader;
+mod repairs;
 mod request;
 mod requests;
 mod running;
@@ -43,6 +45,7 @@ use self::sentences::Sentences;
 use crate::explanations::why::{self, Question};
 use crate::model::reason::Decision;
 use crate::model::trace::{Record, RecordId, TraceEvent};
+use crate::story::repair::Repair;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::view::View;
 
@@ -243,6 +246,13 @@ impl Story {
         headline::meter(&self.reader, self.reach(view), headline)
     }
 
+    /// Returns the repairs that run or have just ended, in the order of their followers. `view` is that of the followed
+    /// moment.
+    #[must_use]
+    pub fn repairs(&self, view: &View) -> Vec<Repair> {
+        self.reader.repairs.shown(self.reach(view))
+    }
+
     /// Returns the time at which the text of the headline changes, if that happens until `limit` without a further
     /// command. This plays a copy of the followed moment of `timeline`.
     #[must_use]
@@ -258,11 +268,20 @@ impl Story {
 
             let records = future.records_from(unread);
             let has_clients = story.reader.requests.has_more || !story.reader.requests.pending.is_empty();
+            let had_repairs = !story.reader.repairs.all.is_empty() || !story.reader.repairs.untold.is_empty();
             story.reader.read_all(records, &future);
-            if (has_clients || !records.iter().all(is_routine)) && headline(&story, &future) != current {
+            let has_repairs = !story.reader.repairs.all.is_empty();
+            if (has_clients || had_repairs || has_repairs || !records.iter().all(is_routine))
+                && headline(&story, &future) != current
+            {
                 return Some(at);
             }
         }
+    }
+
+    /// Whether requests keep coming at the moment of `view`.
+    pub(crate) fn is_stream(&self, view: &View) -> bool {
+        self.reader.requests.is_stream(self.reach(view))
     }
 
     fn reach<'a>(&'a self, view: &'a View) -> Reach<'a> {

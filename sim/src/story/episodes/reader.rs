@@ -4,12 +4,13 @@ use alloc::boxed::Box;
 
 use raftarium_core::{EntryId, Event, Membership, NodeId};
 
-use super::catch_up::Absentees;
 use super::ended::{Ended, EpisodeEnd};
 use super::events::Happening;
 use super::members::MemberChange;
 use super::proposal::Proposal;
+use super::repairs::Repairs;
 use super::requests::Requests;
+use super::running::AT_ONCE;
 use super::servers::Servers;
 use super::terms::{LeaderCrash, Terms};
 use crate::model::trace::{Record, RecordId, TraceEvent};
@@ -22,7 +23,7 @@ pub(super) struct Reader {
     pub(super) terms: Terms,
     /// The latest change of the members, until it is committed or replaced.
     pub(super) change: Option<Box<MemberChange>>,
-    absentees: Absentees,
+    pub(super) repairs: Repairs,
     pub(super) ended: Ended,
     /// The latest fault, repair or other change from outside.
     pub(super) last_fault: RecordId,
@@ -35,7 +36,7 @@ impl Default for Reader {
             requests: Requests::default(),
             terms: Terms::default(),
             change: None,
-            absentees: Absentees::default(),
+            repairs: Repairs::default(),
             ended: Ended::default(),
             last_fault: RecordId(0),
         }
@@ -44,7 +45,9 @@ impl Default for Reader {
 
 impl Reader {
     pub(super) fn at_start(timeline: &Timeline) -> Self {
-        Self { servers: Servers::at_start(timeline), requests: Requests::new(timeline.setup()), ..Self::default() }
+        let (servers, requests) = (Servers::at_start(timeline), Requests::new(timeline.setup()));
+        let repairs = Repairs::new(requests.batches || servers.is_recorded);
+        Self { servers, requests, repairs, ..Self::default() }
     }
 
     /// Reads `records`, which end at the current moment of `timeline`.
@@ -61,7 +64,7 @@ impl Reader {
     }
 
     fn read(&mut self, record: &Record, timeline: &Timeline) {
-        // These two need the servers as they were before the record.
+        // These three need the servers as they were before the record.
         if let Some(happening) = Happening::of(record, &self.servers) {
             if let Some(leader) = happening.crashed_leader() {
                 self.terms.crash = Some(LeaderCrash { leader, at: record.at, restart: None });
@@ -76,6 +79,7 @@ impl Reader {
         if let TraceEvent::Node { server, event: Event::MembershipChanged { membership } } = &record.what {
             self.begin_change(*server, membership, record, timeline);
         }
+        self.repairs.read(record, &self.servers, timeline);
 
         self.servers.read(&record.what);
         self.terms.read(record, &self.servers, timeline, &mut self.ended);
@@ -84,14 +88,14 @@ impl Reader {
             self.ended.push(end.began().unwrap_or(record.id), record, end);
         }
 
-        // The sentence about a lost write already tells that the follower takes the leader's log.
-        if let TraceEvent::Node { server, event: Event::Truncated { first, .. } } = record.what
-            && self.requests.has_entry_from(first)
-        {
-            self.absentees.forget(server);
-        }
-        if let Some(catch_up) = self.absentees.read(record, &self.servers, timeline) {
-            self.ended.push(record.id, record, EpisodeEnd::CaughtUp(catch_up));
+        while let Some(mut result) = self.repairs.take_result(record.at, &self.servers) {
+            // Servers that are resumed in one action catch up one after the other.
+            let is_same_action = |end: &EpisodeEnd| matches!(end, EpisodeEnd::CaughtUp(it) if it.leader() == result.leader() && record.at.since(it.at()) < AT_ONCE);
+            if let Some(EpisodeEnd::CaughtUp(mut earlier)) = self.ended.take(&is_same_action) {
+                earlier.0.append(&mut result.0);
+                result = earlier;
+            }
+            self.ended.push(result.began(), record, EpisodeEnd::CaughtUp(result));
         }
     }
 

@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use core::time::Duration;
 
 use raftarium_core::sorted::Sorted;
-use raftarium_core::{Event, Instant, LogIndex, NodeId};
+use raftarium_core::{Event, Instant, NodeId};
 
 use super::LINES_KEPT;
 use super::ended::EpisodeEnd;
@@ -49,7 +49,7 @@ pub(super) struct Requests {
     /// The number of the world's requests that the trace has passed.
     passed: usize,
     /// Whether some host handles several inputs at once. Then the cause of an entry is only the last of them.
-    batches: bool,
+    pub(super) batches: bool,
     /// The clients with an open session. For the others that need one, a request begins with another entry.
     in_session: Vec<ClientId>,
     /// The packets that carry a write, or send it to another server.
@@ -145,11 +145,6 @@ impl Requests {
     /// Whether this leader gets requests, and not only some other server.
     pub(super) fn go_to(&self, server: NodeId) -> bool {
         self.last_server.is_none_or(|last| last == server) || self.pending.iter().any(|it| it.request.server == server)
-    }
-
-    /// Whether a waiting request has an entry at `index` or after it.
-    pub(super) fn has_entry_from(&self, index: LogIndex) -> bool {
-        self.pending.iter().flat_map(|pending| &pending.proposals).any(|proposal| proposal.entry.index >= index)
     }
 
     fn follow_entries(&mut self, record: &Record, servers: &Servers, timeline: &Timeline) {

@@ -27,7 +27,7 @@ use crate::world::view::ServerView;
 pub(super) const LOSSES_TOLD: u32 = 2;
 
 /// The commands of one action are a microsecond apart, so even an action for each server is over within this time.
-const AT_ONCE: Duration = Duration::from_millis(1);
+pub(super) const AT_ONCE: Duration = Duration::from_millis(1);
 
 #[derive(Clone, Copy)]
 pub(super) enum Running<'a> {

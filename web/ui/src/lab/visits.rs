@@ -6,6 +6,7 @@
 //! `RAFTARIUM_SEEDS=17 cargo test -p raftarium-ui visits -- --include-ignored --nocapture` prints the sentences of a visit.
 
 mod members;
+mod repair;
 mod writes;
 
 use std::collections::BTreeSet;
@@ -26,6 +27,7 @@ use raftarium_sim::{
 };
 
 use self::members::Members;
+use self::repair::Repairs;
 use self::writes::{Claim, check_traffic, check_warning};
 use crate::common::logs::marks::Marks;
 use crate::facts::names;
@@ -95,6 +97,7 @@ struct Visit {
 #[derive(Default)]
 struct Cluster {
     members: Members,
+    repairs: Repairs,
     /// The last claim that a copy has confirmed, and the circumstances in which it did.
     confirmed: Option<(Claim, String)>,
 }
@@ -196,6 +199,7 @@ impl Cluster {
         check_meter_of_lab(line, meter, view);
         self.members.follow(view);
         self.members.check(line, meter, view);
+        self.repairs.check(state);
         check_traffic(line, view);
         self.check_claim(state);
     }
@@ -403,6 +407,7 @@ fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
 fn the_stage_is_true_and_can_be_read(part: Part) {
     let seeds = part.seeds(0..600, 10);
     let mut seen = BTreeSet::new();
+    let mut repairs = BTreeSet::new();
 
     for seed in seeds.clone() {
         println!("Replay the next visit with RAFTARIUM_SEEDS={seed}");
@@ -415,11 +420,15 @@ fn the_stage_is_true_and_can_be_read(part: Part) {
             visit.watch(dice.choose(&[300, 1_500, 2_500, 7_000, 7_000, 15_000]));
         }
         seen.append(&mut visit.seen);
+        repairs.append(&mut visit.clusters[0].repairs.seen);
     }
+
+    println!("The repairs have shown {repairs:?}");
 
     // A few visits can't contain each kind.
     if seeds.count() > 400 {
         assert_eq!(seen, BTreeSet::from(KINDS));
+        assert_eq!(repairs, BTreeSet::from(repair::CASES));
     }
 }
 test_in_two_parts!(the_stage_is_true_and_can_be_read);

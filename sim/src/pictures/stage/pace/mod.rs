@@ -28,6 +28,7 @@ use crate::model::address::Address;
 use crate::model::packet::PacketKind;
 use crate::model::request::RequestStatus;
 use crate::story::Story;
+use crate::story::repair::Repair;
 use crate::timeline::Timeline;
 use crate::world::view::{PacketView, ServerView, View};
 
@@ -94,10 +95,12 @@ enum Traffic {
     Votes,
     /// Entries, and all other messages that an idle cluster doesn't send.
     Entries,
+    /// All messages between a leader and a follower whose log it repairs. Even a heartbeat checks an entry then.
+    Repair,
 }
 
 impl Traffic {
-    const ALL: [Self; 2] = [Self::Votes, Self::Entries];
+    const ALL: [Self; 3] = [Self::Votes, Self::Entries, Self::Repair];
 
     const fn of(kind: PacketKind) -> Self {
         match kind {
@@ -114,16 +117,17 @@ impl Traffic {
     const fn flight(self) -> f64 {
         match self {
             Self::Votes => 1.7,
-            Self::Entries => 1.0,
+            Self::Entries | Self::Repair => 1.0,
         }
     }
 
     /// Returns the real seconds after which the traffic speeds up, without the time for reading. They are enough for two
-    /// split votes and the next election, or for one write.
+    /// split votes and the next election, for one write, or for a search with four rejections.
     const fn patience(self) -> f64 {
         match self {
             Self::Votes => 8.0,
             Self::Entries => 4.0,
+            Self::Repair => 10.0,
         }
     }
 }
@@ -132,7 +136,7 @@ impl Traffic {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Pace {
     /// The real seconds for which the visitor has recently watched each kind of [`Traffic`].
-    watched: [f64; 2],
+    watched: [f64; 3],
     /// The real seconds for which the run has played since the visitor's last action.
     since_action: f64,
     /// The cluster of a comparison whose headline is on the stage.
@@ -146,6 +150,7 @@ impl Pace {
     /// Lets the visitor watch the results of an action slowly.
     pub fn attend(&mut self) {
         self.watched[Traffic::Votes as usize] = 0.0;
+        self.watched[Traffic::Repair as usize] = 0.0;
         if self.since_action >= BURST {
             self.watched[Traffic::Entries as usize] = 0.0;
         }
@@ -188,7 +193,7 @@ impl Pace {
         let mut slowest: Option<f64> = None;
         for traffic in Traffic::ALL {
             let watched = &mut self.watched[traffic as usize];
-            let Some(length) = clusters.iter().filter_map(|cluster| cluster.moment().step_length(traffic)).min() else {
+            let Some(length) = clusters.iter().filter_map(|cluster| cluster.step_length(traffic, text)).min() else {
                 *watched = (*watched - real).max(0.0);
                 continue;
             };
@@ -225,6 +230,26 @@ impl Pace {
 impl<'a> Cluster<'a> {
     const fn moment(self) -> PacedCluster<'a> {
         PacedCluster { view: self.view, timeline: self.timeline }
+    }
+
+    /// Returns the simulated length of the quickest step of this traffic. `None` if there is none.
+    fn step_length(self, traffic: Traffic, text: Text) -> Option<Duration> {
+        if traffic != Traffic::Repair {
+            return self.moment().step_length(traffic);
+        }
+
+        // A lesson plans its own pace, and in constant traffic, a repair is only a part of the background.
+        let is_watched = |repair: &&Repair| {
+            !repair.is_done && text != Text::Caption && self.story.is_some_and(|it| !it.is_stream(self.view))
+        };
+        let joins = |repair: &Repair, packet: &PacketView| {
+            let ends = [repair.leader, repair.follower].map(Address::Server);
+            ends.contains(&packet.from) && ends.contains(&packet.to)
+        };
+        let packets = self.headline.repairs.iter().filter(is_watched).flat_map(|repair| {
+            self.view.packets.iter().filter(move |it| joins(repair, it) && it.lost.is_none() && it.held.is_none())
+        });
+        Some(self.moment().flight(packets.map(|packet| packet.arrives.since(packet.sent)).min()?))
     }
 }
 
@@ -266,19 +291,26 @@ struct PacedCluster<'a> {
 impl PacedCluster<'_> {
     /// Returns the simulated length of the quickest flight or disk write of this traffic. `None` if there is none.
     fn step_length(self, traffic: Traffic) -> Option<Duration> {
-        let link = self.timeline.setup().link;
-        let usual = (link.latency_min + link.latency_max) / 2;
-
         let packets = self.view.packets.iter().filter(|packet| Traffic::of(packet.what.kind) == traffic);
         let flights = packets.filter(|packet| self.brings_news(packet)).map(|packet| packet.arrives.since(packet.sent));
         if let Some(flight) = flights.min() {
-            // All usual flights count alike. Otherwise, each arrival would change the speed of the other messages.
-            let is_usual = (link.latency_min..=link.latency_max).contains(&flight);
-            return Some(if is_usual { usual } else { flight }.max(Duration::from_micros(1)));
+            return Some(self.flight(flight));
         }
 
         let savers = self.view.servers.iter().filter(|server| saves(server) == Some(traffic));
-        savers.map(|server| usual.max(server.disk.write_max + server.disk.sync_max)).min()
+        savers.map(|server| self.usual_flight().max(server.disk.write_max + server.disk.sync_max)).min()
+    }
+
+    /// All usual flights count alike. Otherwise, each arrival would change the speed of the other messages.
+    fn flight(self, length: Duration) -> Duration {
+        let link = self.timeline.setup().link;
+        let is_usual = (link.latency_min..=link.latency_max).contains(&length);
+        if is_usual { self.usual_flight() } else { length }.max(Duration::from_micros(1))
+    }
+
+    fn usual_flight(self) -> Duration {
+        let link = self.timeline.setup().link;
+        (link.latency_min + link.latency_max) / 2
     }
 
     /// Whether a message will tell its receiver something new. A leader's retries to a crashed server don't, for example.

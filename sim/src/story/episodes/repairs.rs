@@ -1,0 +1,441 @@
+//! Follows each [`Repair`] through the trace.
+//!
+//! A repair begins when a leader sends a request to a follower with a [gap](super::gaps), or at the latest when a follower
+//! deletes entries or installs a snapshot. It is done when the follower has the log that its leader had at the beginning.
+//! A crash, a cut or a new term ends it early. The results of repairs that run side by side are told together.
+
+use alloc::vec::Vec;
+
+use raftarium_core::{EntryId, Event, Instant, LogIndex, NodeId, Term};
+
+use super::catch_up::CatchUp;
+use super::gaps::Gaps;
+use super::reach::Reach;
+use super::servers::Servers;
+use super::words::Decided;
+use crate::model::command::Command;
+use crate::model::packet::PacketKind;
+use crate::model::reason::Reason;
+use crate::model::rule::Rule;
+use crate::model::trace::{LossReason, Record, RecordId, TraceEvent};
+use crate::story::repair::{Arrived, Conflict, EntryCheck, Found, Pin, Repair, SnapshotStep};
+use crate::timeline::Timeline;
+use crate::world::view::EntryView;
+
+/// The marks of a finished repair stay for this many heartbeats. At the speed "Auto", its sentence is read by then.
+const HEARTBEATS_SHOWN: u32 = 6;
+
+/// No picture has room for more deleted entries.
+const DELETED_MAX: usize = 32;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Repairs {
+    gaps: Gaps,
+    /// The running and the recent repairs, in the order of their followers.
+    pub(super) all: Vec<Tracked>,
+    /// The results that wait for the other repairs of the same leader.
+    pub(super) untold: Vec<CatchUp>,
+    /// Whether a host handles several requests at once. Then the cause of an event is only the last of them.
+    batches: bool,
+}
+
+/// A repair, with what only the story needs.
+#[derive(Clone, Debug)]
+pub(super) struct Tracked {
+    /// Its pin is the latest step back. The true nextIndex comes from the view.
+    pub(super) repair: Repair,
+    pub(super) term: Term,
+    /// The end of the leader's log at the beginning.
+    target: LogIndex,
+    pub(super) began: RecordId,
+    /// The latest record that has changed the follower's part, and its time.
+    pub(super) news: RecordId,
+    pub(super) at: Instant,
+    /// The number of different checks that have failed.
+    pub(super) rejections: u32,
+    /// The latest rejection, deletion or installation.
+    pub(super) decided: Option<Decided>,
+    /// Whether the follower has led an earlier term until this repair.
+    pub(super) has_stepped_down: bool,
+    /// Whether the deleted entries are known to be uncommitted.
+    pub(super) deletes_uncommitted: bool,
+    /// Whether the leader has appended an entry since the repair was done.
+    is_past: bool,
+}
+
+/// A message between two servers.
+#[derive(Clone, Copy)]
+struct Sending {
+    record: RecordId,
+    from: NodeId,
+    to: NodeId,
+    kind: PacketKind,
+    term: Term,
+}
+
+impl Sending {
+    fn of(record: &Record) -> Option<Self> {
+        let TraceEvent::Sent { from, to, what, .. } = record.what else { return None };
+        Some(Self { record: record.id, from: from.server()?, to: to.server()?, kind: what.kind, term: what.term? })
+    }
+
+    /// Returns the message whose arrival or loss is `record`.
+    fn before(record: &Record, timeline: &Timeline) -> Option<Self> {
+        Self::of(timeline.record(record.cause?)?)
+    }
+
+    const fn is_request(self) -> bool {
+        matches!(self.kind, PacketKind::Append { .. } | PacketKind::Heartbeat | PacketKind::Snapshot { .. })
+    }
+}
+
+/// A record, and the run in which it is read. The servers have not read it yet.
+#[derive(Clone, Copy)]
+struct Moment<'a> {
+    record: &'a Record,
+    servers: &'a Servers,
+    timeline: &'a Timeline,
+}
+
+impl Repairs {
+    pub(super) fn new(batches: bool) -> Self {
+        Self { batches, ..Self::default() }
+    }
+
+    /// Reads a record. `servers` must not have read it yet.
+    pub(super) fn read(&mut self, record: &Record, servers: &Servers, timeline: &Timeline) {
+        let moment = Moment { record, servers, timeline };
+        match record.what {
+            TraceEvent::Sent { .. } => _ = self.send(moment),
+            TraceEvent::Lost { reason, .. } => _ = self.lose(reason, moment),
+            TraceEvent::Delivered { .. } => _ = self.deliver(moment),
+            TraceEvent::Crashed { server, .. }
+            | TraceEvent::DiskFull { server }
+            | TraceEvent::Commanded(Command::Pause { server }) => self.remove(server),
+            TraceEvent::Node { server, ref event } => {
+                self.read_leader(server, event, moment);
+                self.read_follower(server, event, moment);
+            }
+            _ => {}
+        }
+        self.gaps.read(record, servers, timeline);
+
+        let heartbeat = servers.usual.heartbeat_interval;
+        for place in (0..self.all.len()).rev() {
+            let Tracked { ref repair, term, at, is_past, .. } = self.all[place];
+            let shown = match (is_past, repair.deleted.len()) {
+                (false, _) => HEARTBEATS_SHOWN,
+                // In constant traffic, nobody would see the entries fall away otherwise.
+                (true, 1..) => 1,
+                (true, 0) => 0,
+            };
+            let is_over = if repair.is_done {
+                record.at.since(at) >= heartbeat * shown
+            } else {
+                // The last request of a deposed leader can still replace entries, with several events.
+                !self.gaps.leads(repair.leader, term)
+                    && !matches!(record.what, TraceEvent::Node { event: Event::Truncated { .. }, .. })
+            };
+            if is_over || self.gaps.peer(repair.follower).term > term {
+                self.remove(self.all[place].repair.follower);
+            }
+        }
+    }
+
+    /// Takes a result whose leader has no other repair left, or that has waited for a whole heartbeat.
+    pub(super) fn take_result(&mut self, now: Instant, servers: &Servers) -> Option<CatchUp> {
+        let is_due = |result: &CatchUp| {
+            now.since(result.at()) >= servers.usual.heartbeat_interval
+                || self.all.iter().all(|it| it.repair.is_done || it.repair.leader != result.leader())
+        };
+        Some(self.untold.remove(self.untold.iter().position(is_due)?))
+    }
+
+    /// Returns the repairs for the picture.
+    pub(super) fn shown(&self, reach: Reach<'_>) -> Vec<Repair> {
+        let pin = |it: &Tracked| {
+            let leader = reach.leader(it.repair.leader).filter(|leader| leader.term == it.term && !it.is_past)?;
+            let next = leader.followers.iter().find(|follower| follower.id == it.repair.follower)?.next;
+            Some(it.repair.pin.filter(|pin| pin.next == next).unwrap_or(Pin { next, from: None }))
+        };
+        let repairs = self.all.iter().map(|it| Repair { pin: pin(it), ..it.repair.clone() });
+        // A leader sends nothing more to a follower that it has removed.
+        repairs.filter(|repair| repair.is_done || repair.pin.is_some()).collect()
+    }
+
+    fn send(&mut self, moment: Moment<'_>) -> Option<()> {
+        let Sending { from, to, kind, term, .. } = Sending::of(moment.record).filter(|it| it.is_request())?;
+        self.gaps.note_leader(from, term);
+
+        let is_snapshot = matches!(kind, PacketKind::Snapshot { .. });
+        let is_needed = self.gaps.lacks(from, to, moment.servers) || is_snapshot && self.find(to).is_none();
+        if is_needed && self.gaps.can_repair(from, to, moment.servers) {
+            self.begin(from, to, term, moment);
+        }
+
+        let tracked = self.running(from, to).filter(|it| is_snapshot && it.repair.snapshot.is_none())?;
+        tracked.repair.snapshot = Some(SnapshotStep::Sending);
+        tracked.note(moment.record);
+        Some(())
+    }
+
+    fn lose(&mut self, reason: LossReason, moment: Moment<'_>) -> Option<()> {
+        let Sending { from, to, kind, term, .. } =
+            Sending::before(moment.record, moment.timeline).filter(|it| it.is_request())?;
+        self.gaps.leads(from, term).then_some(())?;
+
+        // After a single lost heartbeat, the entries in flight still arrive.
+        let is_lasting = matches!(reason, LossReason::Cut | LossReason::ReceiverDown | LossReason::Filtered);
+        if is_lasting || kind != PacketKind::Heartbeat {
+            self.gaps.open(from, to, moment.servers);
+        }
+        if self.running(from, to).is_some_and(|it| is_lasting || it.news == it.began) {
+            self.remove(to);
+        }
+        Some(())
+    }
+
+    /// Reads the arrival of a message. An accepted heartbeat has no event of its own.
+    fn deliver(&mut self, Moment { record, timeline, .. }: Moment<'_>) -> Option<()> {
+        let Sending { record: sent, from, to, kind, term } = Sending::before(record, timeline)?;
+        if kind == (PacketKind::AppendReply { accepted: true }) && self.gaps.leads(to, term) {
+            self.gaps.end_probe(to, from);
+        }
+        if kind != PacketKind::Heartbeat || self.batches || self.running(from, to)?.term != term {
+            return None;
+        }
+
+        // The check is later news than the step-down that the same heartbeat causes.
+        let mut last = record;
+        for effect in timeline.records_from(record.id).iter().skip(1).take_while(|it| it.cause == Some(record.id)) {
+            match effect.what {
+                TraceEvent::Node { event: Event::AppendRefused { .. }, .. } | TraceEvent::Rejected { .. } => {
+                    return None;
+                }
+                TraceEvent::Node { .. } => last = effect,
+                _ => {}
+            }
+        }
+        let index = self.gaps.probed(from, to, sent)?;
+        self.running(from, to)?.check(EntryCheck { index, found: Found::Equal }, last);
+        Some(())
+    }
+
+    fn read_leader(&mut self, leader: NodeId, event: &Event, moment: Moment<'_>) -> Option<()> {
+        match *event {
+            Event::Backtracked { peer, from, to } => {
+                self.running(leader, peer)?.repair.pin = Some(Pin { next: to, from: (to < from).then_some(from) });
+            }
+            // The follower had the entries already.
+            Event::Matched { peer, matched } if matched >= self.running(leader, peer)?.target => self.remove(peer),
+            Event::PeerLostData { peer, .. } if self.running(leader, peer).is_some() => self.remove(peer),
+            Event::Appended { .. } if moment.servers.leads(leader).is_some() => {
+                for tracked in self.all.iter_mut().filter(|it| it.repair.leader == leader) {
+                    tracked.is_past = tracked.repair.is_done;
+                }
+            }
+            _ => {}
+        }
+        Some(())
+    }
+
+    fn read_follower(&mut self, follower: NodeId, event: &Event, moment: Moment<'_>) -> Option<()> {
+        let Moment { record, servers, timeline } = moment;
+        let peer = self.gaps.peer(follower);
+        let (leader, term, last_term) = (peer.follows, peer.term, peer.last_term);
+        let is_newest = term >= self.gaps.newest_term;
+
+        let tracked = match *event {
+            Event::SteppedDown { .. } if servers.leads(follower).is_some() => {
+                self.find(follower)?.has_stepped_down = true;
+                return None;
+            }
+            Event::AppendRefused { leader, prev, .. } => {
+                let found = match *timeline.reason(record.id)? {
+                    Reason::EntryTerms { leader, own, .. } => Found::Different { leader, follower: own },
+                    _ => Found::Missing,
+                };
+                // Without a gap, the request has only overtaken an earlier one.
+                if self.gaps.link(leader, follower)?.gap.is_some() && self.gaps.can_repair(leader, follower, servers) {
+                    self.begin(leader, follower, term, moment);
+                }
+                let tracked = self.running(leader, follower)?;
+                tracked.check(EntryCheck { index: prev.index, found }, record);
+                tracked
+            }
+            Event::Truncated { first, last, by } => {
+                let own = match timeline.reason(record.id) {
+                    Some(&Reason::EntryTerms { own, .. }) => own,
+                    _ => last.term,
+                };
+                let tracked = self.begin(leader?, follower, term, moment)?;
+                tracked.repair.conflict =
+                    Some(Conflict { index: first, leader: by.term, follower: own, last: last.index });
+                tracked.delete(history(last, first, moment), is_newest, moment);
+                tracked
+            }
+            Event::SnapshotInstalled { last, keep_suffix } => {
+                let own =
+                    last_term.filter(|_| !keep_suffix).map(|term| EntryId::new(servers.last_index(follower), term));
+                let tracked = self.begin(leader?, follower, term, moment)?;
+                (tracked.repair.snapshot, tracked.repair.check) = (Some(SnapshotStep::Installed(last.index)), None);
+                tracked.delete(own.map(|own| leftovers(own, last, moment)).unwrap_or_default(), is_newest, moment);
+                tracked.decided = Decided::of(record, timeline);
+                return self.advance(
+                    follower,
+                    if keep_suffix { servers.last_index(follower) } else { last.index },
+                    record,
+                );
+            }
+            Event::Appended { first, last } if servers.leads(follower).is_none() => {
+                return self.append(leader?, follower, Arrived { first, last: last.index }, moment);
+            }
+            _ => return None,
+        };
+        tracked.decided = Decided::of(record, timeline);
+        Some(())
+    }
+
+    fn append(&mut self, leader: NodeId, follower: NodeId, new: Arrived, moment: Moment<'_>) -> Option<()> {
+        let Moment { record, servers, timeline } = moment;
+
+        // A paused follower finds the missed requests when it is resumed.
+        let gap = self.gaps.link(leader, follower).and_then(|link| link.gap);
+        let fills_gap = gap.is_some_and(|gap| new.first <= gap.index);
+        if fills_gap && self.gaps.lacks(leader, follower, servers) {
+            let term = self.gaps.peer(follower).term;
+            self.begin(leader, follower, term, moment);
+        }
+
+        let request = record.cause.and_then(|delivery| Sending::before(timeline.record(delivery)?, timeline));
+        let count = match request {
+            Some(Sending { kind: PacketKind::Append { entries }, .. }) if !self.batches => Some(u64::from(entries)),
+            _ => None,
+        };
+        let tracked = self.running(leader, follower)?;
+        if !fills_gap && tracked.news == tracked.began && tracked.repair.conflict.is_none() {
+            // An earlier leader's last request has filled the gap.
+            self.remove(follower);
+            return None;
+        }
+
+        let index = count.and_then(|count| new.last.0.checked_sub(count)).map(LogIndex);
+        tracked.repair.check = index.map(|index| EntryCheck { index, found: Found::Equal });
+        let first = tracked.repair.arrived.map_or(new.first, |earlier| earlier.first.min(new.first));
+        tracked.repair.arrived = Some(Arrived { first, ..new });
+        self.advance(follower, new.last, record)
+    }
+
+    /// Notes that the follower has the leader's log up to `last`, which may finish its repair.
+    fn advance(&mut self, follower: NodeId, last: LogIndex, record: &Record) -> Option<()> {
+        let tracked = self.find(follower)?;
+        tracked.note(record);
+        tracked.repair.is_done = last >= tracked.target;
+
+        let done = tracked.repair.is_done.then(|| tracked.clone())?;
+        if let Some(link) = self.gaps.link(done.repair.leader, follower) {
+            link.gap.take_if(|gap| gap.index <= last);
+        }
+        self.keep_result(done);
+        Some(())
+    }
+
+    /// Returns the running repair of this follower, or a new one. `None` if a later leader repairs it.
+    fn begin(&mut self, leader: NodeId, follower: NodeId, term: Term, moment: Moment<'_>) -> Option<&mut Tracked> {
+        let Moment { record, servers, .. } = moment;
+        let is_message = matches!(record.what, TraceEvent::Sent { .. });
+        if self.running(leader, follower).is_none() {
+            if is_message && self.find(follower).is_some_and(|it| it.term > term) {
+                return None;
+            }
+            self.remove(follower);
+
+            let tracked = Tracked {
+                repair: Repair::new(leader, follower),
+                term,
+                target: if self.gaps.leads(leader, term) { servers.last_index(leader) } else { LogIndex::ZERO },
+                began: record.id,
+                news: record.id,
+                at: record.at,
+                rejections: 0,
+                decided: None,
+                has_stepped_down: false,
+                deletes_uncommitted: false,
+                is_past: false,
+            };
+            self.all.insert(self.all.partition_point(|it| it.repair.follower < follower), tracked);
+        }
+        self.running(leader, follower)
+    }
+
+    /// Ends the repair of this follower. What it has replaced until then is still told.
+    fn remove(&mut self, follower: NodeId) {
+        let Some(place) = self.all.iter().position(|it| it.repair.follower == follower) else { return };
+        let tracked = self.all.remove(place);
+        if !tracked.repair.is_done && tracked.has_replaced() {
+            self.keep_result(tracked);
+        }
+    }
+
+    fn keep_result(&mut self, tracked: Tracked) {
+        match self.untold.iter_mut().find(|result| result.leader() == tracked.repair.leader) {
+            Some(result) => result.0.push(tracked),
+            None => self.untold.push(CatchUp(Vec::from([tracked]))),
+        }
+    }
+
+    fn find(&mut self, follower: NodeId) -> Option<&mut Tracked> {
+        self.all.iter_mut().find(|it| it.repair.follower == follower)
+    }
+
+    fn running(&mut self, leader: NodeId, follower: NodeId) -> Option<&mut Tracked> {
+        self.find(follower).filter(|it| it.repair.leader == leader && !it.repair.is_done)
+    }
+}
+
+impl Tracked {
+    /// Whether the follower has deleted entries, or installed a snapshot.
+    pub(super) const fn has_replaced(&self) -> bool {
+        self.repair.conflict.is_some() || matches!(self.repair.snapshot, Some(SnapshotStep::Installed(_)))
+    }
+
+    fn note(&mut self, record: &Record) {
+        (self.news, self.at) = (record.id, record.at);
+    }
+
+    /// A repeated request is no news.
+    fn check(&mut self, check: EntryCheck, record: &Record) {
+        if self.repair.check.replace(check) != Some(check) {
+            self.rejections += u32::from(check.found != Found::Equal);
+            self.note(record);
+        }
+    }
+
+    /// The newest leader has all committed entries, unless a rule is broken (§5.4).
+    fn delete(&mut self, entries: Vec<EntryView>, is_newest: bool, moment: Moment<'_>) {
+        let mut violations = moment.timeline.world().violations().iter();
+        self.deletes_uncommitted = is_newest && violations.all(|it| it.after >= moment.record.id);
+        self.repair.deleted = entries;
+        self.repair.deleted.truncate(DELETED_MAX);
+    }
+}
+
+/// Returns the entries from `first` on of a log that ends with `last`. The trace has no contents, but the last entry
+/// determines all others (Log Matching). The list is empty if that rule is broken.
+fn history(last: EntryId, first: LogIndex, Moment { record, timeline, .. }: Moment<'_>) -> Vec<EntryView> {
+    let world = timeline.world();
+    if world.violations().iter().any(|it| it.rule == Rule::LogMatching && it.after < record.id) {
+        return Vec::new();
+    }
+    world.entries_until(last, first)
+}
+
+/// Returns the entries of a log that ends with `own` which a snapshot up to `last` doesn't cover.
+fn leftovers(own: EntryId, last: EntryId, moment: Moment<'_>) -> Vec<EntryView> {
+    let covered = history(last, LogIndex(1), moment);
+    let mut entries = history(own, LogIndex(1), moment);
+    let shared = entries.iter().zip(&covered).take_while(|(own, theirs)| own.id == theirs.id).count();
+
+    // Entries that continue the snapshot may be the leader's.
+    entries.split_off(if shared == covered.len() { entries.len() } else { shared })
+}
