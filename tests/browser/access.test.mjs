@@ -38,11 +38,9 @@ test("Tab reaches everything once, in reading order", async (t) => {
   }
   const expected = [
     /^Skip to the cluster/,
-    /^Questions$/,
+    /More/,
     /^Cluster$/,
     /^Share$/,
-    /^Search$/,
-    /Help and settings$/,
     /^Why\? S1 /,
     /^S1, /,
     /^Link S1–S2/,
@@ -87,7 +85,7 @@ test("a screen reader announces leaders and commits, but not the time, and can b
   );
   assert.deepEqual(others, ["Announcements"]);
 
-  await person.open("Help and settings");
+  await person.open("More");
   await person.choice("Screen readers say").selectOption("nothing");
   await page.keyboard.press("Escape");
   const before_ = await said.textContent();
@@ -130,8 +128,8 @@ test("with reduced motion, the page starts paused, and messages do not travel", 
 
 test("the help is a dialog, and returns the focus when it closes", async (t) => {
   const { page, person } = await meet(visit, t);
-  await person.button("Help and settings").focus();
-  for (const key of ["Enter", "Tab", "Enter"]) await page.keyboard.press(key);
+  await person.more.focus();
+  for (const key of ["Enter", ...Array(5).fill("Tab"), "Enter"]) await page.keyboard.press(key);
   const help = page.getByRole("dialog", { name: "Help" });
   await help.waitFor();
   await page.keyboard.press("ArrowRight");
@@ -139,7 +137,7 @@ test("the help is a dialog, and returns the focus when it closes", async (t) => 
   assert.equal(await help.evaluate((dialog) => dialog.contains(document.activeElement)), true);
   await page.keyboard.press("Escape");
   await help.waitFor({ state: "detached" });
-  assert.match(await page.evaluate(() => document.activeElement.textContent), /^\?Help and settings$/);
+  assert.ok(await person.more.evaluate((more) => more === document.activeElement));
 });
 
 test("a key works at once after a dialog has closed", async (t) => {
@@ -170,12 +168,12 @@ test("on a phone, every control is as large as a finger", async (t) => {
   await person.ask({ key: "x", value: "1" });
   await person.showOptions();
   await check("request");
-  for (const panel of ["New run", "Share", "Help and settings", "Status", "Go to"]) {
+  for (const panel of ["New run", "Share", "More", "Status", "Go to"]) {
     await person.open(panel);
     await check(panel);
     await page.keyboard.press("Escape");
   }
-  await person.button("Questions").click();
+  await person.goTo("Questions");
   await page.getByRole("dialog", { name: "Library" }).getByRole("option").first().waitFor();
   await check("Questions");
   await page.keyboard.press("Escape");
@@ -210,14 +208,14 @@ test("the theme, large type and single-letter shortcuts can be changed, and are 
   const box = (name) => page.getByRole("checkbox", { name, exact: true });
   const usual = await height();
   assert.equal(await isDark(page), true, "by default, the page follows the system");
-  await person.open("Help and settings");
+  await person.open("More");
   await box("Dark theme").uncheck();
   await box("Large type, for a projector").check();
   await box("Shortcuts with single letters").uncheck();
   await page.keyboard.press("Escape");
   await eventually("the page is light", async () => !(await isDark(page)));
   await page.reload();
-  await person.button("Help and settings").waitFor();
+  await person.button("More").waitFor();
   assert.equal(await isDark(page), false, "the theme is stored");
   assert.ok((await height()) >= usual * 1.2, "the size is stored");
   await person.pause();
@@ -225,7 +223,7 @@ test("the theme, large type and single-letter shortcuts can be changed, and are 
   await eventually("other keys still work", async () => (await person.now()) === 0);
   assert.equal(await person.events.count(), 0, "letters have no effect");
 
-  await person.open("Help and settings");
+  await person.open("More");
   await box("Dark theme").check();
   await box("Large type, for a projector").uncheck();
   await box("Shortcuts with single letters").check();

@@ -122,7 +122,7 @@ test("each way back from Build returns to the run", async (t) => {
     await person.button("Lab").click();
   };
   for (const comeBack of [() => follow("Lab"), () => page.goBack(), throughLearn]) {
-    await follow("Build");
+    await person.goTo("Build");
     await person.field("Program").waitFor();
     await comeBack();
     await person.slider.waitFor();

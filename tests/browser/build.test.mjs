@@ -28,7 +28,7 @@ test("the header leads to Build and back, and the editor loads only there", asyn
     requests.filter((url) => url.includes("/build/")),
     [],
   );
-  await page.getByRole("navigation", { name: "Places" }).getByRole("link", { name: "Build" }).click();
+  await person.goTo("Build");
   await page.getByRole("heading", { name: "Call an election" }).waitFor();
   await page.getByRole("link", { name: "Lab", exact: true }).click();
   await person.slider.waitFor();

@@ -16,7 +16,7 @@ after(() => visit.close());
 function boxesOf(page) {
   return page.evaluate(async () => {
     await document.fonts.ready;
-    const parts = "header.bar, header h1, header nav > :is(a, button), header .drop > [popovertarget=page-settings]";
+    const parts = "header.bar, header h1, header nav > :is(a, button)";
     return [...document.querySelectorAll(parts)].map((part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
       return [x, y, width, height].map(Math.round).join();
@@ -35,11 +35,12 @@ test("the header of Build is that of the lab, with the same settings", async (t)
     return all;
   };
   const own = await boxes();
+  const more = page.getByRole("button", { name: /^More/ });
 
-  await button("Help and settings").click();
+  await more.click();
   await button("Help").click();
   await page.getByRole("dialog", { name: "Help" }).getByRole("button", { name: "Close" }).click();
-  await button("Help and settings").click();
+  await more.click();
   await page.getByLabel("Dark theme").check();
   await page.getByLabel("Shortcuts with single letters").uncheck();
   const scheme = await page.locator("#picture").evaluate((picture) => getComputedStyle(picture).color);
@@ -48,16 +49,16 @@ test("the header of Build is that of the lab, with the same settings", async (t)
   await page.getByRole("link", { name: "Learn", exact: true }).click();
   await page.waitForURL(/#learn$/);
   await button("Lab").click();
-  await button("Questions").waitFor();
+  await button("Cluster").waitFor();
   assert.deepEqual(await boxes(), own);
-  await button("Help and settings").click();
+  await more.click();
   assert.ok(await page.getByLabel("Dark theme").isChecked());
   assert.ok(!(await page.getByLabel("Shortcuts with single letters").isChecked()));
 
   await page.getByLabel("Large type").check();
   await page.getByRole("link", { name: "Build", exact: true }).click();
   await button("Reference").waitFor();
-  await button("Help and settings").click();
+  await more.click();
   await page.getByLabel("Large type").uncheck();
   assert.deepEqual(await boxesOf(page), own.at(-1));
   assert.deepEqual(problems, []);

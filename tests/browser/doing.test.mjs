@@ -88,7 +88,7 @@ test("the palette finds actions by any word, and reports when there is none", as
   await page.keyboard.press("Enter");
   await page.keyboard.press("Escape");
   await field.waitFor({ state: "detached" });
-  await person.button("Search").click();
+  await person.goTo("Search");
   await field.fill("crash s2");
   const chosen = page.getByRole("listbox", { name: "Matching actions" }).getByRole("option", { selected: true });
   await chosen.filter({ hasText: "The server loses power." }).waitFor();

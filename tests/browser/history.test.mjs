@@ -47,7 +47,7 @@ test("Back and Forward move between runs and places, also after a reload and a v
   await person.lesson.waitFor();
   await person.goTo("Your cluster");
   await page.waitForURL(/#your-cluster$/);
-  await page.getByRole("navigation", { name: "Places" }).getByRole("link", { name: "Build" }).first().click();
+  await person.goTo("Build");
   await page.waitForURL(/build\/$/);
 
   await page.goBack();

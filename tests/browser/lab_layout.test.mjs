@@ -20,17 +20,17 @@ const ELECTION = "#seed=42&at=176";
 /** The windows of all places, a phone on its side, and two tablets. */
 const STAGE_WINDOWS = [...WINDOWS, "360×640", "844×340", "1024×690", "1024×768"];
 
-test("the empty lab has at most 21 buttons, links and lists", async (t) => {
+test("the empty lab has at most 19 buttons, links and lists", async (t) => {
   const { page } = await meet(visit, t, "#seed=42&servers=5");
 
   // The ring, the logs and the sentences are the content of the lab, and grow with the run.
   const controls = page.locator("#app :is(button, select, input, a):not(.skip, .log *, .story *)");
   const names = await controls.filter({ visible: true }).allInnerTexts();
 
-  assert.ok(names.includes("Write") && names.length <= 21, names.join(", "));
+  assert.ok(names.includes("Write") && names.length <= 19, names.join(", "));
 });
 
-test("two clicks add a server, take a snapshot, or open Figure 8", async (t) => {
+test("two clicks add a server, take a snapshot, or open the questions", async (t) => {
   const { page, person } = await meet(visit, t);
 
   await person.cluster("Add a server");
@@ -40,7 +40,7 @@ test("two clicks add a server, take a snapshot, or open Figure 8", async (t) => 
   await person.cluster("Take a snapshot");
   await person.playUntil("snapshots replace entry 1", async () => (await person.entries()).every(({ index }) => index > 1));
 
-  await person.button("Questions").click();
+  await person.goTo("Questions");
   await page.getByRole("option", { name: "Can an entry be lost although a majority has it?" }).click();
   await page.waitForURL(/#question=figure-8(&|$)/);
 });
@@ -357,7 +357,7 @@ test("no label of the lab overlaps another, is cut off, or is smaller than 11 px
 
 test("the labels also fit in large type", async (t) => {
   const { page, person } = await meet(visit, t, PARTITION);
-  await person.open("Help and settings");
+  await person.open("More");
   await page.getByLabel("Large type").check();
   await page.keyboard.press("Escape");
 

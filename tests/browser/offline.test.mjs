@@ -69,7 +69,7 @@ test("the cluster moves, and the lab works, with only the files that count as th
     const first = await page.locator("main[data-now]").getAttribute("data-now");
     await page.waitForFunction((than) => Number(document.querySelector("main")?.dataset.now) > than, Number(first) + 100_000);
     if (suffix) {
-      for (const name of ["Help and settings", "Help"]) await page.getByRole("button", { name, exact: true }).click();
+      for (const name of ["More", "Help"]) await page.getByRole("button", { name, exact: true }).click();
       await page.getByRole("dialog").waitFor();
     }
     await page.close();

@@ -97,7 +97,7 @@ export class Person {
     if (await panel.isVisible()) return panel;
 
     if (name === "New run") await this.cluster("New run…");
-    else await (name === "Status" ? this.status : this.button(name)).click();
+    else await ({ Status: this.status, More: this.more }[name] ?? this.button(name)).click();
     await panel.waitFor();
     return panel;
   }
@@ -217,13 +217,18 @@ export class Person {
     await this.slider.waitFor();
   }
 
-  /** Chooses a place in the header. Narrow screens have the places in a panel. */
-  async goTo(place) {
+  /** The button of the header's menu. In a narrow window, it names the current place. */
+  get more() {
+    return this.page.getByRole("navigation", { name: "Places" }).getByRole("button", { name: /^(More|Place:)/ });
+  }
+
+  /** Chooses a place in the header, or any item of its menu. */
+  async goTo(name) {
     const places = this.page.getByRole("navigation", { name: "Places" });
-    const panel = places.getByRole("button", { name: /^Place:/ });
+    const way = places.getByRole("button", { name, exact: true }).or(places.getByRole("link", { name, exact: true }));
     await places.waitFor();
-    if (await panel.isVisible()) await panel.click();
-    await places.getByRole("button", { name: place, exact: true }).click();
+    if (!(await way.isVisible())) await this.more.click();
+    await way.click();
   }
 
   /** Chooses a speed without moving the time. On a phone, a person sees this list only while the run plays. */

@@ -90,7 +90,7 @@ test("a link can be copied in the frame of another site", async (t) => {
   await frame.getByRole("main").getByText("Link copied.").waitFor();
   assert.match(await clipboard(page), /&at=123$/);
 
-  await frame.getByRole("link", { name: "Build", exact: true }).click();
+  await person.goTo("Build");
   await frame.getByRole("textbox", { name: "Program" }).waitFor();
   await person.button("Copy a link").click();
   await frame.getByText("The link is copied.").waitFor();

@@ -28,7 +28,7 @@ test("the library lists every question, and leads to the whiteboard and to the l
 
   await person.button("Change a rule on an empty board").click();
   assert.equal(await new Whiteboard(page).logs.inputValue(), "S1: empty\nS2: empty\nS3: empty");
-  await person.button("Questions").click();
+  await person.goTo("Questions");
   await page.getByRole("tab", { name: "Lessons" }).click();
   await page.getByRole("option", { name: /Copying the log/ }).click();
   await page.waitForURL(/#lesson=03/);
@@ -135,7 +135,8 @@ test("on a phone, a run begins with its buttons in sight, and leads back to the 
   const { y, height } = await page.getByRole("group", { name: "Steps" }).boundingBox();
   assert.ok(y + height <= 665, `the step bar ends at ${y + height} px`);
   await person.button("Place: Lab").waitFor();
-  await person.button("Questions").waitFor();
+  await (await person.open("More")).getByRole("button", { name: "Questions" }).waitFor();
+  await page.keyboard.press("Escape");
 
   // An unfolded answer scrolls with the page, and leaves the run its height.
   await answer(page).getByRole("heading").click();
@@ -181,12 +182,12 @@ test("a post gets the same ten suggestions in the lab, in the search and on the 
   await library(page).getByText("They may not answer it.").waitFor();
   await person.button("Close").click();
 
-  await person.button("Search").click();
+  await person.goTo("Search");
   await person.choice("Search all actions").fill(POST.replaceAll("\n", " "));
   assert.deepEqual(await suggested("group"), ten);
   await page.keyboard.press("Escape");
 
-  await person.button("Questions").click();
+  await person.goTo("Questions");
   assert.match(await person.choice("Search").inputValue(), /^Can a network partition/, "the search is kept");
   await page.keyboard.type("x");
   assert.equal(await person.choice("Search").inputValue(), "x", "typing begins a new search");

@@ -64,7 +64,7 @@ test("the state that a released page has saved is there, whole", async (t) => {
   await eventually("the run has its moment", () => page.evaluate(() => /^#run=1\..*&at=900/.test(location.hash)));
   assert.equal(await page.locator("[data-server]").count(), 3);
   await person.events.waitFor();
-  await person.open("Help and settings");
+  await person.open("More");
   assert.equal(await person.choice("Screen readers say").inputValue(), saved["raftarium-voice"]);
   assert.equal(await page.getByLabel("Shortcuts with single letters").isChecked(), false);
 

@@ -100,7 +100,7 @@ export const SCREENS = {
     await person.reported("-1");
   }],
   share: [RUN, (person) => person.open("Share")],
-  settings: [RUN, (person) => person.open("Help and settings")],
+  settings: [RUN, (person) => person.open("More")],
   questions: [RUN, (person) => library(person, "o", "")],
   "go-to": [RUN, (person) => person.open("Go to")],
   menu: [RUN, async (person) => {

@@ -22,7 +22,7 @@ test("a file merges the work of two browsers, and loading it again changes nothi
   await home.answerQuestion(`${LECTURE}&part=5`);
   await home.addToTitle("<b>Home</b>");
   await home.addToProgram("// at home");
-  await home.pick("Help and settings", ALL_WORK);
+  await home.pick("More", ALL_WORK);
   const file = await home.download("Save to a file");
 
   await school.addToProgram("// at school");

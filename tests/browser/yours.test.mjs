@@ -155,16 +155,16 @@ test("the keyboard moves through time, and zooms", async (t) => {
 });
 
 test("the answer is still there after a look at the lab, and Back returns to the lab", async (t) => {
-  const { page } = await meet(visit, t, "#your-cluster");
+  const { page, person } = await meet(visit, t, "#your-cluster");
   await page.getByRole("button", { name: "Show an example" }).click();
   await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
   await page.getByRole("button", { name: "Lab", exact: true }).click();
-  await page.getByRole("button", { name: "Questions", exact: true }).waitFor();
-  await page.getByRole("button", { name: "Your cluster" }).click();
+  await page.getByRole("button", { name: "Cluster", exact: true }).waitFor();
+  await person.goTo("Your cluster");
   await page.getByRole("heading", { name: /^No leader for/ }).waitFor();
   await page.waitForURL(/#your-cluster$/);
   await page.goBack();
-  await page.getByRole("button", { name: "Questions", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Cluster", exact: true }).waitFor();
 });
 
 test("people can hide the names of their servers, and see what they copy", async (t) => {

@@ -12,7 +12,7 @@ const root = document.documentElement;
 const system = matchMedia("(prefers-color-scheme: dark)");
 const help = /** @type {HTMLDialogElement} */ (part("help"));
 const checkbox = (/** @type {string} */ name) =>
-  /** @type {HTMLInputElement} */ (part("page-settings").querySelector(`[name=${name}]`));
+  /** @type {HTMLInputElement} */ (part("more").querySelector(`[name=${name}]`));
 const [dark, large, letters] = [checkbox("dark"), checkbox("large"), checkbox("letters")];
 
 /** Whether single letters are shortcuts. */
@@ -56,9 +56,9 @@ function startSettings() {
 
 export function startHeader() {
   startSettings();
-  document.querySelector("#page-settings [name=work]")?.addEventListener("click", () => showWork());
+  document.querySelector("#more [name=work]")?.addEventListener("click", () => showWork());
 
-  document.querySelector('#page-settings [aria-keyshortcuts="?"]')?.addEventListener("click", showHelp);
+  document.querySelector('#more [aria-keyshortcuts="?"]')?.addEventListener("click", showHelp);
   help.querySelector("button")?.addEventListener("click", () => help.close());
   // The target of a click on the backdrop is the dialog itself.
   help.onclick = ({ target }) => target === help && help.close();

@@ -4,6 +4,7 @@
 mod address;
 mod comments;
 mod files;
+mod header;
 mod library;
 mod notices;
 mod offline;

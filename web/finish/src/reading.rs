@@ -112,6 +112,7 @@ fn defined_name(line: &str) -> Option<&str> {
 }
 
 fn document(title: &str, style: &str, body: &str) -> String {
+    let header = crate::header::header("Code", r#"<a href="./">Read the code</a>"#);
     format!(
         r#"<!doctype html>
 <html lang="en">
@@ -124,10 +125,7 @@ fn document(title: &str, style: &str, body: &str) -> String {
 {style}</style>
 </head>
 <body>
-<nav aria-label="Site">
-<a class="home" href="../">Raftarium</a>
-<a href="./">Read the code</a>
-</nav>
+{header}
 <main>
 {body}
 </main>

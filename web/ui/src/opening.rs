@@ -19,7 +19,7 @@ use yew::prelude::*;
 use crate::app::App;
 use crate::app::page_settings::{DARK, LARGE, LETTERS, work_item};
 use crate::browser::size::ASSUMED;
-use crate::common::header::{BUILD, Way, navigation, settings_and_help};
+use crate::common::header::{BUILD, Way, help_and_settings, navigation};
 use crate::fixture;
 use crate::learn::tour;
 use crate::state::learn::lesson::Turn;
@@ -41,15 +41,16 @@ const RING_SIZES: [Size; 4] = [
 /// `web/build/bundle.mjs` puts the buttons of "Build" into the slot, and `header.js` adds the behaviour.
 #[component]
 fn HeaderOfBuild() -> Html {
-    let addresses = [format!("../{MAP}"), "../#lab".to_owned(), "./".to_owned(), format!("../{YOURS}")];
+    let addresses = [MAP, "#lab", "#whiteboard", "#questions", "build/", YOURS];
+    let ways = addresses.map(|address| Way::Link(format!("../{address}").into()));
     let switches = [DARK, LARGE, LETTERS].iter().map(|switch| switch.checkbox(false, Callback::noop()));
     let settings = switches.chain([work_item()]).collect();
+    let further = html! { <><hr />{ help_and_settings(Callback::noop(), settings) }</> };
     html! {
         <>
             <header class="bar lab-bar">
-                { navigation(BUILD, addresses.map(|address| Way::Link(address.into()))) }
+                { navigation(BUILD, ways, further) }
                 <slot />
-                { settings_and_help(settings, Callback::noop()) }
             </header>
             <dialog id="help" class="help brief" aria-labelledby="help-title">
                 <div class="head">

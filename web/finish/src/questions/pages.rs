@@ -10,6 +10,7 @@ use serde_json::Value;
 
 use super::citation::{DISSERTATION, PAPER, with_links};
 use super::{FOLDER, PREVIEW, items};
+use crate::header::header;
 
 const TITLE: &str = "Questions about Raft";
 const INTRODUCTION: &str = "Short answers to what people ask about the Raft consensus algorithm. Each answer names its \
@@ -84,6 +85,7 @@ impl Site<'_> {
 
     fn document(&self, Page { file, heading, description, body }: &Page<'_>) -> String {
         let style = self.style;
+        let header = header("Questions", r#"<a href="./">All questions</a> <a href="../#questions">Search</a>"#);
         // Among the results of a search engine, "What is a no-op?" needs its subject.
         let title = if heading.contains("Raft") { (*heading).to_owned() } else { format!("Raft – {heading}") };
         let address = escape_html(self.address);
@@ -110,11 +112,7 @@ impl Site<'_> {
 {style}</style>
 </head>
 <body>
-<nav aria-label="Site">
-<a class="home" href="../">Raftarium</a>
-<a href="./">{TITLE}</a>
-<a href="../#questions">Search</a>
-</nav>
+{header}
 <main>
 <h1>{heading}</h1>
 {body}</main>

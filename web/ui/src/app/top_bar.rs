@@ -6,15 +6,13 @@ use yew::prelude::*;
 
 use crate::app::note::note_field;
 use crate::app::page_settings::PageSettings;
-use crate::common::header::{Tab, places, settings_and_help};
-use crate::common::questions::questions_button;
+use crate::common::header::{MORE, Tab, help_and_settings, places_with};
 use crate::common::share::share;
 use crate::lab::menus::cluster_menu;
 use crate::state::learn::lesson::Turn;
 use crate::state::news::Voice;
 use crate::state::{Accessibility, Offer, OpenAction, PanelAction, PlaceAction, on, use_dispatch};
-use crate::widgets::drop::drop_down;
-use crate::widgets::icon::{Picture, icon};
+use crate::widgets::drop::{drop_down, drop_item};
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -28,15 +26,22 @@ pub(crate) struct Props {
     pub(crate) accessibility: Accessibility,
 }
 
-/// The name of the page, and the main buttons.
+/// The places, and the two menus that act on the run. All else is in the menu "More", to keep the first screen calm.
 #[component]
 pub(crate) fn TopBar(props: &Props) -> Html {
     let dispatch = use_dispatch();
     let settings = html! { <PageSettings voice={props.voice} accessibility={props.accessibility} /> };
+    let further = html! {
+        <>
+            <hr />
+            { drop_item(MORE, "Search", Some("/"), on(&dispatch, PanelAction::ShowPalette(true))) }
+            { help_and_settings(on(&dispatch, PanelAction::ShowHelp(true)), settings) }
+        </>
+    };
     let sharing = html! { <>{ note_field(&dispatch, &props.note) }{ share(&dispatch) }</> };
     html! {
         <header class="bar lab-bar">
-            { places(&dispatch, Tab::Lab) }
+            { places_with(&dispatch, Tab::Lab, further) }
             if let Some(offer) = &props.offer {
                 <button type="button" class="button offer" title={format!("Your last run: {}", offer.words)} onclick={on(&dispatch, OpenAction::TakeOffer)}>
                     { "Continue last run" }
@@ -45,20 +50,8 @@ pub(crate) fn TopBar(props: &Props) -> Html {
             if let Some(title) = &props.told {
                 <button type="button" class="button offer" {title} onclick={on(&dispatch, PlaceAction::Learn(Turn::Return))}>{ "Back to the lesson" }</button>
             }
-            { questions_button(&dispatch) }
             { cluster_menu(&dispatch) }
             { drop_down("share", "Share", html! { "Share" }, sharing) }
-            <button
-                type="button"
-                class="button search"
-                aria-haspopup="dialog"
-                aria-keyshortcuts="/ Control+K"
-                title="Search all actions (/)"
-                onclick={on(&dispatch, PanelAction::ShowPalette(true))}
-            >
-                { icon(Picture::Search) }<span class="word">{ "Search" }</span>
-            </button>
-            { settings_and_help(settings, on(&dispatch, PanelAction::ShowHelp(true))) }
         </header>
     }
 }

@@ -1,19 +1,17 @@
-//! The parts of the header that several places share: the name of the page, its places, the settings and the help.
+//! The part of the header that all places share: the name of the product, the main places, and the menu "More".
 //!
-//! "Build" is a page of its own. `opening.rs` renders its header from these parts.
+//! "Build" is a page of its own. `opening.rs` renders its header from these parts. The plain pages have the same header
+//! without a script, from `web/finish`.
 
 use yew::prelude::*;
 
 use crate::browser::location;
 use crate::state::from_build::repaired_program_link;
-use crate::state::{Dispatch, Page, PlaceAction, latest, on};
+use crate::state::{BoardAction, Dispatch, Page, PanelAction, PlaceAction, Shelf, latest, on};
 use crate::widgets::drop::{drop_down, drop_item};
-use crate::widgets::icon::{Picture, icon};
 
-/// The id of the panel that has the places on a phone.
-const PANEL: &str = "places";
-/// The id of the panel with the settings.
-const SETTINGS: &str = "page-settings";
+/// The id of the menu "More". In a narrow window, it also has the main places.
+pub(crate) const MORE: &str = "more";
 
 /// The address of "Build". It is a page of its own, from `web/build`.
 const BUILD_ADDRESS: &str = "build/";
@@ -21,15 +19,20 @@ const BUILD_ADDRESS: &str = "build/";
 /// The words for a place.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Label {
-    pub(crate) name: &'static str,
-    pub(crate) title: &'static str,
+    name: &'static str,
+    title: &'static str,
 }
 
-pub(crate) const LEARN: Label = Label { name: "Learn", title: "Attacks, lessons and practice" };
-pub(crate) const LAB: Label = Label { name: "Lab", title: "Use and break this cluster on your own" };
+const LEARN: Label = Label { name: "Learn", title: "Attacks, lessons and practice" };
+const LAB: Label = Label { name: "Lab", title: "Use and break this cluster on your own" };
+const WHITEBOARD: Label = Label { name: "Whiteboard", title: "Type your own logs, and take each step by hand" };
+const QUESTIONS: Label = Label { name: "Questions", title: "What people ask about Raft, with answers that run" };
 pub(crate) const BUILD: Label = Label { name: "Build", title: "Write your own Raft, and watch it break" };
-pub(crate) const YOURS: Label =
-    Label { name: "Your cluster", title: "Why did it have no leader? Answered from its logs" };
+const YOURS: Label = Label { name: "Your cluster", title: "Why did it have no leader? Answered from its logs" };
+
+/// All places. The first [`TABS`] stand in the header itself.
+const PLACES: [Label; 6] = [LEARN, LAB, WHITEBOARD, QUESTIONS, BUILD, YOURS];
+const TABS: usize = 3;
 
 /// The way to a place.
 pub(crate) enum Way {
@@ -38,55 +41,64 @@ pub(crate) enum Way {
     Link(AttrValue),
 }
 
-/// The tab of the current place.
+/// The current place.
 #[derive(Clone, PartialEq)]
 pub(crate) enum Tab {
     Learn,
     Lab,
+    Whiteboard,
     /// The callback returns to the start of this place.
     Yours(Callback<MouseEvent>),
 }
 
-/// Returns the name of the page, and a button for each place.
+/// Returns the name of the product, and a way to each place.
 pub(crate) fn places(dispatch: &Dispatch, here: Tab) -> Html {
+    places_with(dispatch, here, Html::default())
+}
+
+/// Like [`places`], with `further` items at the end of the menu.
+pub(crate) fn places_with(dispatch: &Dispatch, here: Tab, further: Html) -> Html {
     let to_yours = on(dispatch, PlaceAction::ShowPage(Some(Page::yours())));
     let (current, yours) = match here {
         Tab::Learn => (LEARN, to_yours),
         Tab::Lab => (LAB, to_yours),
+        Tab::Whiteboard => (WHITEBOARD, to_yours),
         Tab::Yours(again) => (YOURS, again),
     };
 
     let lab = dispatch.clone();
-    navigation(
-        current,
-        [
-            Way::Press(on(dispatch, PlaceAction::ShowPage(Some(Page::Map)))),
-            Way::Press(Callback::from(move |_| to_lab(&lab))),
-            Way::Link(BUILD_ADDRESS.into()),
-            Way::Press(yours),
-        ],
-    )
+    let ways = [
+        Way::Press(on(dispatch, PlaceAction::ShowPage(Some(Page::Map)))),
+        Way::Press(Callback::from(move |_| to_lab(&lab))),
+        Way::Press(on(dispatch, BoardAction::Resume)),
+        Way::Press(on(dispatch, PanelAction::ShowLibrary(Some(Shelf::Questions)))),
+        Way::Link(BUILD_ADDRESS.into()),
+        Way::Press(yours),
+    ];
+    navigation(current, ways, further)
 }
 
-/// Returns the name of the page and its places. The `ways` lead to "Learn", "Lab", "Build" and "Your cluster".
-pub(crate) fn navigation(here: Label, ways: [Way; 4]) -> Html {
+/// Returns the name of the product and its places. The `ways` have the order of [`PLACES`].
+pub(crate) fn navigation(here: Label, ways: [Way; PLACES.len()], further: Html) -> Html {
     let (mut tabs, mut items) = (Vec::new(), Vec::new());
-    for (label, way) in [LEARN, LAB, BUILD, YOURS].into_iter().zip(ways) {
-        let Label { name, title } = label;
-        let current = (label == here).then_some("page");
-        match way {
-            Way::Press(onclick) => {
-                items.push(drop_item(PANEL, name, None, onclick.clone()));
-                tabs.push(html! { <button type="button" {title} aria-current={current} {onclick}>{ name }</button> });
-            }
-            Way::Link(href) => {
-                items.push(html! { <a class="item" href={href.clone()} {title}>{ name }</a> });
-                tabs.push(html! { <a {href} {title} aria-current={current}>{ name }</a> });
-            }
+    for (position, (label, way)) in PLACES.into_iter().zip(&ways).enumerate() {
+        if position < TABS {
+            tabs.push(control(label, here, way, None));
         }
+        items.push(control(label, here, way, Some(if position < TABS { "item main" } else { "item" })));
     }
 
-    let face = html! { <><span class="unseen">{ "Place: " }</span>{ here.name }</> };
+    // A wide window shows "More", and a narrow one the current place. A phone has room for the product only above it.
+    let is_in_menu = !PLACES[..TABS].contains(&here);
+    let face = html! {
+        <>
+            <span class="product" translate="no" aria-hidden="true">{ "Raftarium" }</span>
+            <span class="more">{ "More" }</span>
+            <span class={classes!("current", is_in_menu.then_some("in-menu"))}>
+                <span class="unseen">{ "Place: " }</span>{ here.name }
+            </span>
+        </>
+    };
     html! {
         <>
             <h1>
@@ -99,23 +111,28 @@ pub(crate) fn navigation(here: Label, ways: [Way; 4]) -> Html {
             </h1>
             <nav aria-label="Places">
                 { for tabs }
-                { drop_down(PANEL, "Places", face, items.into_iter().collect()) }
+                { drop_down(MORE, "More", face, items.into_iter().chain([further]).collect()) }
             </nav>
         </>
     }
 }
 
-/// Returns the button for the panel with the help and these `settings`.
-pub(crate) fn settings_and_help(settings: Html, show_help: Callback<MouseEvent>) -> Html {
-    let face = html! {
-        <>
-            <span aria-hidden="true">{ "?" }</span>
-            { icon(Picture::Sliders) }
-            <span class="unseen">{ "Help and settings" }</span>
-        </>
-    };
-    let panel = html! { <>{ drop_item(SETTINGS, "Help", Some("?"), show_help) }<hr />{ settings }</> };
-    drop_down(SETTINGS, "Help and settings", face, panel)
+/// Returns the button or the link for a place. With a `class`, it is an item of the menu, which a press closes.
+fn control(label: Label, here: Label, way: &Way, class: Option<&'static str>) -> Html {
+    let (Label { name, title }, current) = (label, (label == here).then_some("page"));
+    match way {
+        Way::Press(onclick) => html! {
+            <button type="button" {class} {title} aria-current={current} popovertarget={class.and(Some(MORE))} {onclick}>
+                { name }
+            </button>
+        },
+        Way::Link(href) => html! { <a {class} {href} {title} aria-current={current}>{ name }</a> },
+    }
+}
+
+/// Returns the end of the menu: the help, and these `settings`.
+pub(crate) fn help_and_settings(show_help: Callback<MouseEvent>, settings: Html) -> Html {
+    html! { <>{ drop_item(MORE, "Help", Some("?"), show_help) }<hr />{ settings }</> }
 }
 
 /// Returns a link to "Build".

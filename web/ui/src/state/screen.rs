@@ -116,7 +116,7 @@ impl State {
         if self.place.page().is_some() {
             steps.push(PlaceAction::ShowPage(None).into());
         }
-        if self.whiteboard().is_some() {
+        if self.place.lab().is_some_and(|lab| lab.shows_whiteboard) {
             steps.push(BoardAction::Close.into());
         }
         if self.place.of_run().is_learn() {

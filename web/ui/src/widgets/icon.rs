@@ -12,8 +12,6 @@ pub(crate) enum Picture {
     Again,
     Close,
     Pencil,
-    Search,
-    Sliders,
     Undo,
     Redo,
 }
@@ -27,10 +25,6 @@ impl Picture {
             Self::Forward => "M4.5 3.5v9L12 8z",
             Self::Again => "M13 8a5 5 0 1 1-1.5-3.6M13 2v3h-3",
             Self::Close => "M4 4l8 8M12 4l-8 8",
-            Self::Search => "M7 2.5a4.5 4.5 0 1 0 0 9a4.5 4.5 0 1 0 0-9M10.3 10.3L14 14",
-            Self::Sliders => {
-                "M1.5 5H7M11 5h3.5M1.5 11H5M9 11h5.5M9 3a2 2 0 1 0 0 4a2 2 0 1 0 0-4M7 9a2 2 0 1 0 0 4a2 2 0 1 0 0-4"
-            }
             Self::Undo => "M5.5 3l-3 3l3 3M2.5 6H10a3.5 3.5 0 0 1 0 7H7",
             Self::Redo => "M10.5 3l3 3l-3 3M13.5 6H6a3.5 3.5 0 0 0 0 7h3",
             Self::Pencil => "M3 13l.6-2.8L11 2.8l2.2 2.2L5.8 12.4z",
@@ -40,7 +34,7 @@ impl Picture {
     const fn is_filled(self) -> bool {
         match self {
             Self::Back | Self::Play | Self::Pause | Self::Forward => true,
-            Self::Again | Self::Close | Self::Pencil | Self::Search | Self::Sliders | Self::Undo | Self::Redo => false,
+            Self::Again | Self::Close | Self::Pencil | Self::Undo | Self::Redo => false,
         }
     }
 }

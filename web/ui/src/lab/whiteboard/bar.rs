@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::shown::Shown;
 use crate::common::header::{Tab, places};
-use crate::common::questions::questions_button;
 use crate::state::lab::whiteboard::BoardAction;
 use crate::state::learn::lecture::Edit;
 use crate::state::{About, Notice, NoticeAction, PanelAction, on};
@@ -14,7 +13,7 @@ pub(super) fn bar(Shown { editor, dispatch, .. }: &Shown, notice: Option<&Notice
     let is_unreadable = editor.error.is_some();
     html! {
         <header class="bar whiteboard-bar">
-            { places(dispatch, Tab::Lab) }
+            { places(dispatch, Tab::Whiteboard) }
             <p class="loss" role="status">{ editor.loss.clone() }</p>
             <button
                 type="button"
@@ -40,7 +39,6 @@ pub(super) fn bar(Shown { editor, dispatch, .. }: &Shown, notice: Option<&Notice
             <button type="button" class="button wide-only" onclick={on(dispatch, Edit::AddShown)}>
                 { "Add to my lecture" }
             </button>
-            { questions_button(dispatch) }
             <button
                 type="button"
                 class="button"

@@ -4,6 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::browser::document;
+use crate::common::header::MORE;
 use crate::common::questions::open_empty_board;
 use crate::common::share;
 use crate::state::{BoardAction, Dispatch, Page, PlaceAction};
@@ -86,13 +87,13 @@ pub(crate) static PLACES: [Destination; 10] = [
         name: "Settings of this page…",
         says: "Choose the theme, large type, shortcuts, and announcements for screen readers.",
         also: "dark light theme font zoom projector contrast keys accessibility",
-        go: Go::Panel("page-settings"),
+        go: Go::Panel(MORE),
     },
     Destination {
         name: "Build your own Raft",
         says: "Program Raft in seven steps, and watch it break.",
         also: "implement code editor javascript programming",
-        go: Go::Follow(".bar nav > a"),
+        go: Go::Follow("#more > a"),
     },
 ];
 

@@ -265,3 +265,13 @@ fn a_caveat_counts_an_unread_line_from_the_top_of_its_field() {
         assert!(caveats[0].starts_with(&format!("Line {line} ")), "{caveats:?}");
     }
 }
+
+#[test]
+fn the_lab_opens_from_a_page_that_covers_the_whiteboard() {
+    let to_map = crate::state::PlaceAction::ShowPage(Some(crate::state::Page::Map));
+    let map = after(start(), [BoardAction::Resume.into(), to_map.into()]);
+
+    let lab = after(Rc::clone(&map), map.steps_to_lab());
+
+    assert!(lab.place.page().is_none() && lab.whiteboard().is_none());
+}
