@@ -191,3 +191,29 @@ test("a Chinese browser is offered the Chinese tour, before and after the start"
   await page.getByRole("link", { name: "十分钟看懂 Raft" }).click();
   await page.locator('.tour[lang="zh-Hans"] [data-server]').first().waitFor();
 });
+
+test("a visitor who only watches is dared once, and the answers move nothing on a small phone", async (t) => {
+  const { page, person } = await meet(visit, t, "", { ...FIRST, size: viewport("360×560") });
+  const dare = page.getByRole("region", { name: "Dare" });
+  const places = () => page.locator(".first-visit, .story, .first").evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+  await page.locator(".story").getByText("Now try to lose it").waitFor({ timeout: 90_000 });
+  const before = await places();
+
+  await person.button("Crash the leader").click();
+  await dare.getByText("x=1 is still on all five disks.").waitFor();
+  await page.getByRole("status", { name: "Announcements" }).getByText("It has survived the crash of S1.").waitFor();
+  await person.button("Split").click();
+  await person.button("Heal").click();
+  await person.button("Split").click();
+  assert.equal(await dare.getByRole("link", { name: "Try with a rule missing" }).getAttribute("href"), "#attack=1");
+  assert.deepEqual(await places(), before);
+
+  await eventually("the address has the run", () => page.url().includes("#run="));
+  await page.reload();
+  await dare.getByText("It has survived 3 faults.").waitFor({ timeout: 90_000 });
+
+  await page.goto(visit.url);
+  await download(page).waitFor({ state: "detached" });
+  await welcome(page).waitFor();
+  assert.equal(await dare.count(), 0);
+});

@@ -93,7 +93,7 @@ pub(crate) fn settled_membership(world: &World, logs: &Logs<'_>) -> Option<Membe
 }
 
 /// Returns the entries in memory, on disks, in unfinished writes and in messages.
-fn all_entries(world: &World) -> impl Iterator<Item = &Entry> {
+pub(super) fn all_entries(world: &World) -> impl Iterator<Item = &Entry> {
     let servers = world.servers().iter();
     let in_memory = servers.clone().filter_map(Server::node).flat_map(|node| node.log().after_snapshot());
     let on_disk = servers.clone().flat_map(|server| &server.disk.durable().entries);

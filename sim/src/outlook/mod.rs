@@ -9,6 +9,7 @@
 //! was wiped.
 
 mod barrier;
+pub(crate) mod copies;
 pub(crate) mod doubt;
 pub(crate) mod log;
 pub(crate) mod pending;

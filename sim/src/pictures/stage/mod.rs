@@ -2,6 +2,7 @@
 //!
 //! This module only reads a run, and never changes it. So it may calculate with floats.
 
+pub mod dare;
 mod headline;
 mod narrator;
 pub mod pace;

@@ -8,7 +8,7 @@ use crate::app::note::note_bar;
 use crate::app::shared_run::Warning;
 use crate::app::side::side_panel;
 use crate::app::top_bar::TopBar;
-use crate::app::welcome::Welcome;
+use crate::app::welcome::welcome;
 use crate::browser::shape::use_shape;
 use crate::common::pictures::{RingAndLogs, use_ring_and_logs};
 use crate::lab::actions::Repeats;
@@ -36,9 +36,7 @@ pub(super) fn header(dispatch: &Dispatch, state: &State, lab: &Lab) -> Html {
                 voice={state.visitor.voice}
                 accessibility={state.visitor.accessibility}
             />
-            if state.visitor.is_welcomed() {
-                <Welcome />
-            }
+            { welcome(state) }
             if let Some(reopened) = state.run.reopened.as_ref().filter(|_| state.run.warns) {
                 <Warning reopened={Rc::clone(reopened)} />
             }

@@ -14,6 +14,11 @@ const SETTINGS: &str = "raftarium-settings";
 const LAST: &str = "raftarium-last-run";
 const TASK: &str = "raftarium-task";
 
+/// Whether the page has run in this browser before. Each visit stores the settings, even if nobody changes them.
+pub(crate) fn has_visited() -> bool {
+    storage::get(SETTINGS).is_some() || storage::get(LAST).is_some()
+}
+
 /// Applies the saved settings to `state`. Also returns to the last run, unless something else is being opened.
 pub(crate) fn last_visit(mut state: State) -> State {
     state.visitor.stored_progress = wishes::progress().map(Rc::new);

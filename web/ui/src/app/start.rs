@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use raftarium_sim::core::Instant;
 
-use crate::app::remember::take_released_task;
+use crate::app::remember::{has_visited, take_released_task};
 use crate::app::wishes;
 use crate::browser::{IN_BROWSER, document, location, prefers_reduced_motion, random};
 use crate::state::address::{Address, LAB};
@@ -37,6 +37,13 @@ pub(crate) fn first_state() -> State {
         state.continue_course();
     }
 
+    if !by_link && state.visitor.is_new && !has_visited() && !declines_dare() {
+        state.plan_dare();
+    } else if state.has_dare() {
+        // A reload has brought the dare back, but not its sentences.
+        state.follow_dare(&state.clone());
+    }
+
     if state.opening.wanted.is_some() {
         state.playback.playing = false;
         state.place = Place::learn(Learning::Loading);
@@ -49,6 +56,12 @@ pub(crate) fn first_state() -> State {
         state.continue_opening(Instant::from_micros(now), Duration::from_millis(read));
     }
     state
+}
+
+/// Whether the visitor has pressed one of the first buttons during the download, which `static/start.js` is about to
+/// repeat. Also true in the views for projectors and frames, which have no line for the dare.
+fn declines_dare() -> bool {
+    IN_BROWSER && matches!(document().query_selector(".first [data-awaited], html[data-view]"), Ok(Some(_)))
 }
 
 /// Reads a number about the displayed picture of the election. `static/election-opening.js` sets these attributes.

@@ -88,12 +88,12 @@ impl State {
         Ok(run + &repeats + &self.viewpoint(at).to_link())
     }
 
-    /// Returns the link to store for the next visit. `None` if there are no commands, no lesson and no own whiteboard.
+    /// Returns the link to store for the next visit. `None` if the visitor has no commands, no lesson and no own whiteboard.
     pub(crate) fn link_to_keep(&self) -> Option<String> {
         let learns = self.place.lesson().is_some() || self.place.attack().is_some();
         let begun = match self.whiteboard() {
             Some(editor) => editor.draft.example().is_none() && Answered::link_in(self).is_none(),
-            None => learns || !self.run.timeline.borrow().commands().is_empty(),
+            None => learns || !(self.run.timeline.borrow().commands().is_empty() || self.has_only_dare()),
         };
         if begun && self.opening.wanted.is_none() && self.place.page().is_none() {
             self.link(Some(self.playback.now)).ok()

@@ -22,6 +22,7 @@
 pub(crate) mod action;
 pub(crate) mod address;
 pub(crate) mod branches;
+mod dare;
 pub(crate) mod foreign;
 pub(crate) mod from_build;
 pub(crate) mod history;

@@ -7,6 +7,7 @@ use yew::AttrValue;
 
 use crate::progress::path::Station;
 use crate::results::Given;
+use crate::state::dare::Daring;
 use crate::state::history::{StopId, Undone};
 use crate::state::learn::attack::{Attack, AttackAction};
 use crate::state::learn::lesson::{Learning, LessonState, Turn};
@@ -36,6 +37,8 @@ pub(crate) struct Lab {
     pub(crate) note: AttrValue,
     /// Whether the whiteboard takes the place of the run.
     pub(crate) shows_whiteboard: bool,
+    /// The dare to lose a write, which only the run of a first visit has.
+    pub(super) daring: Daring,
 }
 
 /// The lesson or the attack that was left for the lab.

@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 use raftarium_sim::View;
 use raftarium_sim::core::Instant;
+use raftarium_sim::stage::dare::Dare;
 use raftarium_sim::story::Line;
 use yew::prelude::*;
 
@@ -36,14 +37,25 @@ pub(crate) struct Props {
     actions: u32,
     reason: Option<OpenReason>,
     awaits_play: bool,
+    /// The dare, while it takes the place of the headline.
+    dare: Option<Rc<Dare>>,
 }
 
 impl Props {
     pub(crate) fn of(state: &State) -> Self {
         let shown = state.shown();
         let awaits_play = !state.playback.playing && state.playback.end == Instant::ZERO && state.run.is_simulated();
+
+        // The headline's meter has stopped at the majority that committed the write, and would contradict the dare.
+        let (mut told, dare) = (Told::of(&shown), state.dare_in_headline().cloned());
+        if let Some(line) = told.headline.as_mut().filter(|_| dare.is_some()) {
+            line.meter = None;
+            told.meter = state.run.story().meter(&state.run.view, line);
+        }
+
         Self {
-            told: Rc::new(Told::of(&shown)),
+            told: Rc::new(told),
+            dare,
             view: Rc::clone(&shown.run.view),
             actions: state.playback.actions,
             reason: state.panels.reason,
@@ -54,16 +66,19 @@ impl Props {
 
 /// The headline, and its open reason. The reason stays with its sentence when the next headline appears.
 #[component]
-pub(crate) fn Story(Props { told, view, reason, awaits_play, .. }: &Props) -> Html {
+pub(crate) fn Story(Props { told, view, reason, awaits_play, dare, .. }: &Props) -> Html {
     let asked = use_asked(*reason, ReasonPlace::Headline);
     let headline = told.headline.as_ref();
     let explained = headline.into_iter().chain(&told.history).find(|line| asked.is_about(line));
 
     let onclose = asked.close();
     let close = onclose.reform(|_| focus(WHY));
-    let lead: String =
-        if *awaits_play { PRESS_PLAY.into() } else { headline.map_or_else(|| NOTHING_YET.into(), Line::lead) };
     let detail = headline.map(Line::detail).filter(|detail| !detail.is_empty());
+    let (lead, detail) = match dare {
+        Some(dare) => (dare.lead.clone(), Some(dare.detail.clone())),
+        None if *awaits_play => (PRESS_PLAY.into(), detail),
+        None => (headline.map_or_else(|| NOTHING_YET.into(), Line::lead), detail),
+    };
     html! {
         <>
             <Headline

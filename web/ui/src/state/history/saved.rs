@@ -15,6 +15,7 @@ use super::rebuild::SavedBranch;
 use super::{History, StopId};
 use crate::browser::storage;
 use crate::state::address::{self, AHEAD_MAX, Address, AddressContent};
+use crate::state::dare::{Daring, Phase};
 use crate::state::lab::whiteboard::Versions;
 use crate::state::learn::questions::Answered;
 use crate::state::page::Page;
@@ -72,6 +73,8 @@ struct Saved {
     task: Option<String>,
     told: Option<ReturnToLesson>,
     replaced: Option<StopId>,
+    #[serde(skip_serializing_if = "Phase::is_off")]
+    dare: Phase,
 }
 
 fn key(id: StopId) -> String {
@@ -160,7 +163,7 @@ impl Unsaved {
 }
 
 /// Returns the text of the stop of `state`, whose address is `link`.
-pub(super) fn write(state: &State, link: &str) -> Result<String, Unsaved> {
+pub(in crate::state) fn write(state: &State, link: &str) -> Result<String, Unsaved> {
     let start = Saved { version: VERSION, link: link.to_owned(), ..Saved::default() };
     let saved = match state.place.to_stored().filter(|_| state.cover().is_none()) {
         Some(lab) => Saved {
@@ -173,6 +176,7 @@ pub(super) fn write(state: &State, link: &str) -> Result<String, Unsaved> {
             task: lab.task.map(Task::to_text),
             told: lab.told.as_deref().cloned(),
             replaced: lab.replaced,
+            dare: lab.daring.phase,
             ..start
         },
         None => Saved {
@@ -187,7 +191,7 @@ pub(super) fn write(state: &State, link: &str) -> Result<String, Unsaved> {
 }
 
 /// Reads a saved stop. `None` if the text is invalid.
-pub(super) fn read(id: StopId, text: &str) -> Option<State> {
+pub(in crate::state) fn read(id: StopId, text: &str) -> Option<State> {
     let saved = serde_json::from_str::<Saved>(text).ok().filter(|saved| saved.version == VERSION)?;
     let mut history = History::starting_at(id);
 
@@ -244,7 +248,7 @@ fn read_run(saved: Saved) -> Option<State> {
     state.playback.playing = saved.playing;
 
     let (task, told) = (saved.task.as_deref().and_then(Task::read), saved.told.map(Rc::new));
-    let lab = Lab { task, told, replaced: saved.replaced, ..Lab::default() };
+    let lab = Lab { task, told, replaced: saved.replaced, daring: Daring::at(saved.dare), ..Lab::default() };
     state.place = if state.run.other.is_some() { Place::Lab(lab) } else { Place::of_stored(lab) };
     state.take_viewpoint(viewpoint);
     Some(state)

@@ -59,13 +59,14 @@ impl Reducible for State {
             state.apply(action);
         }
 
-        // Whatever the action was, the playback, the address bar and an open task follow the new state.
+        // Whatever the action was, the playback, the address bar, an open task and the dare follow the new state.
         state.playback.is_held &= !state.playback.playing;
         if !is_frame {
             state.release_address(&self);
             state.notice_move(&self);
         }
         state.follow_task();
+        state.follow_dare(&self);
 
         // The ring shows a win or a commit at once, and the panels must not contradict it. A new sentence never waits.
         // Under load, every other update of the marks and the meter does.

@@ -50,7 +50,10 @@ impl State {
                 self.refresh_practice();
                 self.lectures.answers.refresh();
             }
-            VisitorAction::DismissWelcome => self.visitor.is_new = false,
+            VisitorAction::DismissWelcome => {
+                self.visitor.is_new = false;
+                self.end_dare();
+            }
             VisitorAction::ForgetExam => Rc::make_mut(&mut self.visitor.progress).forget_exam(),
             VisitorAction::SetResults(text) => self.visitor.results = text.into(),
             VisitorAction::AddResults(text) => self.add_results(&text),
