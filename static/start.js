@@ -23,11 +23,14 @@
 
   const acknowledge = (control) => {
     control.setAttribute("data-awaited", "");
+    // The program makes no write of its own for a visitor who has already acted.
+    if (control.closest(".first")) document.documentElement.dataset.acted = "";
     status.textContent = `${loading} Your click will follow.`;
   };
 
   const forget = () => {
     kept.length = 0;
+    delete document.documentElement.dataset.acted;
     for (const control of document.querySelectorAll("[data-awaited]")) control.removeAttribute("data-awaited");
     status.textContent = loading;
   };

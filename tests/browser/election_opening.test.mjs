@@ -171,6 +171,18 @@ test("the focus and the clicks outlast the pictures", async (t) => {
   await page.getByRole("button", { name: /^S\d, crashed/ }).waitFor();
 });
 
+for (const presses of [false, true]) {
+  test(`after the last picture, x=1 is the only write, ${presses ? "if the visitor has pressed Write" : "and a dare follows"}`, async (t) => {
+    const { page, start } = await openHeld(t);
+    await pass(page, 8_000);
+    if (presses) await page.getByRole("button", { name: "Write" }).click();
+
+    await start();
+    await pass(page, 7_000);
+    assert.match(await sentence(page), presses ? /^x=1 is committed/ : /^x=1 is saved on all five servers/);
+  });
+}
+
 test("a click reaches a control that a later picture has moved", async (t) => {
   const { page, start } = await openHeld(t);
   await page.locator("#why-headline").click();

@@ -84,7 +84,8 @@ for (const size of ["390×664", "1280×720"]) {
     await eventually("there is a leader", () => person.leader());
     await person.button("Crash the leader").click();
     await painted(page);
-    assert.deepEqual(await page.evaluate(targets), before);
+    // On a slow machine, the dare may have replaced the words of the welcome by now. The last four are the buttons.
+    assert.deepEqual((await page.evaluate(targets)).slice(-4), before.slice(-4));
     assert.deepEqual(problems, []);
   });
 }

@@ -61,7 +61,7 @@ pub(crate) fn first_state() -> State {
 /// Whether the visitor has pressed one of the first buttons during the download, which `static/start.js` is about to
 /// repeat. Also true in the views for projectors and frames, which have no line for the dare.
 fn declines_dare() -> bool {
-    IN_BROWSER && matches!(document().query_selector(".first [data-awaited], html[data-view]"), Ok(Some(_)))
+    IN_BROWSER && matches!(document().query_selector("html[data-acted], html[data-view]"), Ok(Some(_)))
 }
 
 /// Reads a number about the displayed picture of the election. `static/election-opening.js` sets these attributes.
