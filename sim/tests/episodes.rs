@@ -3,6 +3,7 @@
 mod consequences;
 mod headline;
 mod reasons;
+mod repairs;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -55,7 +55,7 @@ pub(super) struct Tracked {
     pub(super) rejections: u32,
     /// The latest rejection, deletion or installation.
     pub(super) decided: Option<Decided>,
-    /// Whether the follower has led an earlier term until this repair.
+    /// Whether the follower has led an earlier term until a request of this repair arrived.
     pub(super) has_stepped_down: bool,
     /// Whether the deleted entries are known to be uncommitted.
     pub(super) deletes_uncommitted: bool,
@@ -82,6 +82,11 @@ impl Sending {
     /// Returns the message whose arrival or loss is `record`.
     fn before(record: &Record, timeline: &Timeline) -> Option<Self> {
         Self::of(timeline.record(record.cause?)?)
+    }
+
+    /// Returns the message whose arrival has caused `event`.
+    fn behind(event: &Record, timeline: &Timeline) -> Option<Self> {
+        Self::before(timeline.record(event.cause?)?, timeline)
     }
 
     const fn is_request(self) -> bool {
@@ -247,7 +252,7 @@ impl Repairs {
 
         let tracked = match *event {
             Event::SteppedDown { .. } if servers.leads(follower).is_some() => {
-                self.find(follower)?.has_stepped_down = true;
+                self.find(follower)?.has_stepped_down = Sending::behind(record, timeline)?.is_request();
                 return None;
             }
             Event::AppendRefused { leader, prev, .. } => {
@@ -307,8 +312,7 @@ impl Repairs {
             self.begin(leader, follower, term, moment);
         }
 
-        let request = record.cause.and_then(|delivery| Sending::before(timeline.record(delivery)?, timeline));
-        let count = match request {
+        let count = match Sending::behind(record, timeline) {
             Some(Sending { kind: PacketKind::Append { entries }, .. }) if !self.batches => Some(u64::from(entries)),
             _ => None,
         };

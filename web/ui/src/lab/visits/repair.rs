@@ -149,8 +149,14 @@ impl Repairs {
             Some(copy) if self.version == state.run.version => copy,
             _ => {
                 let mut copy = Timeline::replay(state.run.shared(None).run).expect("the page has played this run");
-                let steps = old.map_or(0, |old| old.world().steps());
+                let steps = old.as_ref().map_or(0, |old| old.world().steps());
                 while copy.world().steps() < steps && copy.step_forward() {}
+
+                // A tool may have opened another run.
+                if steps > view.step || old.is_some_and(|old| old.hash() != copy.hash()) {
+                    *self = Self { seen: std::mem::take(&mut self.seen), ..Self::default() };
+                    return self.follow(state);
+                }
                 self.copy_logs(&copy.view());
                 copy
             }
