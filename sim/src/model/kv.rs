@@ -144,6 +144,16 @@ impl Kv {
         KeyOutput::Value(self.values.get(key).cloned())
     }
 
+    /// Returns the value of a key, without a copy.
+    pub(crate) fn value(&self, key: &str) -> Option<&str> {
+        self.values.get(key).map(String::as_str)
+    }
+
+    /// Returns a hash of the keys and values, which ignores the sessions.
+    pub(crate) const fn hash_of_pairs(&self) -> u64 {
+        self.sum
+    }
+
     /// Returns the approximate size of a copy in bytes.
     pub(crate) fn copy_bytes(&self) -> usize {
         let answers = self.sessions.answers() * (size_of::<Remembered>() + 2 * TEXT);

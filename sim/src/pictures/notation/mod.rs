@@ -8,6 +8,7 @@
 //! [`cluster`] and [`Harm`] make the rows and the marks of a simulated cluster, both for the stage and for a [`Strip`].
 
 pub mod cluster;
+mod data;
 mod file;
 mod harm;
 mod html;
@@ -25,6 +26,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, LogIndex, Role, Term};
 
+pub use self::data::{Data, Pair, is_filler};
 pub use self::harm::Harm;
 pub use self::labels::Subject;
 pub use self::legend::Mark;
@@ -77,6 +79,8 @@ pub struct Row {
     pub hidden_end: Option<LogIndex>,
     /// The words after the last cell.
     pub remark: Option<Remark>,
+    /// The contents of the server's state machine, to which the log leads.
+    pub data: Option<Data>,
     /// Whether the displayed step has changed the facts.
     pub has_changed: bool,
     /// Whether another sort of rows begins here.

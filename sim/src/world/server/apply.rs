@@ -97,7 +97,13 @@ impl Machine {
         // Each server applies each entry. Only the server that a client has asked has somebody to answer.
         let mut answers: Vec<PendingAnswer> = Vec::new();
         for entry in entries {
+            let before = self.kv.hash_of_pairs();
             let effect = self.kv.apply(entry);
+            if let Some(op) = &effect.op
+                && self.kv.hash_of_pairs() != before
+            {
+                self.changes.note(op.key(), environment.now);
+            }
             checks.took_effect(server, entry.id, &effect);
             if let Some(repeat) = effect.repeat {
                 environment.record_skip(server, SkippedBy::StateMachine(repeat));

@@ -1,6 +1,7 @@
 //! A simulated server: a Raft node with its disk, its clock, its state machine and the clients that wait for it.
 
 mod apply;
+pub(crate) mod changes;
 mod outputs;
 mod read;
 pub(crate) mod recorded;
@@ -95,6 +96,7 @@ pub(crate) struct Running {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Machine {
     pub(crate) kv: Kv,
+    pub(crate) changes: changes::Changes,
     /// The last index that was applied.
     applied: LogIndex,
     /// The last applied index at the time of the last scheduled snapshot.
@@ -312,7 +314,13 @@ impl Server {
         let record = environment.record(cause, TraceEvent::Started { server, hard_state, last });
         self.process = Process::Up(Box::new(Running {
             node,
-            machine: Machine { kv, applied, planned: applied, waiting: Waiting::new(server) },
+            machine: Machine {
+                changes: changes::Changes::of_start(&kv, environment.now),
+                kv,
+                applied,
+                planned: applied,
+                waiting: Waiting::new(server),
+            },
             held: Vec::new(),
             replayed_held: Vec::new(),
             alarm: None,

@@ -1,7 +1,7 @@
 //! Handling the outputs of a node.
 
 use bytes::Bytes;
-use raftarium_core::{EntryId, Event, NodeId, Output, Persist, PersistId, Role};
+use raftarium_core::{EntryId, Event, Instant, NodeId, Output, Persist, PersistId, Role};
 
 use super::read::Chunk;
 use super::{Held, Machine, Process, Running, Server, Stop};
@@ -84,7 +84,7 @@ impl Server {
                     begin_write(&mut self.disk, (id, write), arrived.clone(), environment, (server, cause));
                     if let Some((data, last)) = arrived.zip(installed) {
                         running.apply_all(environment, checks);
-                        running.machine.restore(server, last, &data, checks);
+                        running.machine.restore(server, last, &data, environment.now, checks);
                     }
                 }
 
@@ -172,12 +172,13 @@ impl Server {
 
 impl Machine {
     /// Replaces the state machine with a snapshot that has arrived.
-    fn restore(&mut self, server: NodeId, last: EntryId, data: &[u8], checks: &mut Checks) {
+    fn restore(&mut self, server: NodeId, last: EntryId, data: &[u8], now: Instant, checks: &mut Checks) {
         checks.snapshot(server, last, data);
         self.applied = last.index;
         self.waiting.restored(last.index);
         // An unreadable snapshot breaks a rule, and the checks have just reported it.
         if let Some(kv) = Kv::from_snapshot(data) {
+            self.changes.note_snapshot(&self.kv, &kv, now);
             self.kv = kv;
         }
     }

@@ -62,6 +62,7 @@ impl ReplayedServer<'_> {
         self.server.process = Process::Up(Box::new(Running {
             node,
             machine: Machine {
+                changes: super::changes::Changes::default(),
                 kv: Kv::new(self.server.sessions_max),
                 applied,
                 planned: applied,

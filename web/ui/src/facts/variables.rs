@@ -1,7 +1,8 @@
 //! The variables of Figure 2. A picture shows those that its text names, so no lesson or answer needs a list of them.
 
 use raftarium_sim::core::{LogIndex, NodeId};
-use raftarium_sim::{FollowerView, PairView, ServerView, View};
+use raftarium_sim::notation::is_filler;
+use raftarium_sim::{FollowerView, ServerView, View};
 
 use crate::facts::names;
 
@@ -64,7 +65,7 @@ impl Variable {
             Self::CurrentTerm => Some(server.term.to_string()),
             Self::VotedFor => server.vote.map(|vote| vote.to_string()),
             Self::StateMachine => {
-                let pairs = server.state.iter().filter(|pair| !is_filler(pair));
+                let pairs = server.state.iter().filter(|pair| !is_filler(&pair.key, &pair.value));
                 let pairs = Vec::from_iter(pairs.map(|pair| format!("{}={}", pair.key, pair.value)));
                 (!pairs.is_empty()).then(|| pairs.join(" "))
             }
@@ -76,9 +77,4 @@ impl Variable {
 /// Returns the newest leader's record of a server.
 fn follower(id: NodeId, view: &View) -> Option<&FollowerView> {
     names::leader(view)?.followers.iter().find(|follower| follower.id == id)
-}
-
-/// Whether a pair comes from an entry that a setup describes by its term alone. See [`names::is_bare`].
-fn is_filler(pair: &PairView) -> bool {
-    pair.key.starts_with("entry ") && pair.value.starts_with("term ")
 }

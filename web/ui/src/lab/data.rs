@@ -1,4 +1,4 @@
-//! The tab "Data": the state machines of the servers.
+//! The whole state machines of the servers. This table opens from the data beside the logs.
 
 pub(crate) mod contents;
 
@@ -7,8 +7,13 @@ use std::rc::Rc;
 use raftarium_sim::View;
 use yew::prelude::*;
 
+use crate::browser::focus::{is_clicked, move_to, recover};
 use crate::lab::data::contents::{Machine, Machines as Shown};
+use crate::state::{PanelAction, Table, use_dispatch};
 use crate::widgets::keyed;
+
+/// The id of the button that leads back.
+const BACK: &str = "back-to-logs";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -18,10 +23,26 @@ pub(crate) struct Props {
 /// A table with a row for each server and a column for each key.
 #[component]
 pub(crate) fn Machines(props: &Props) -> Html {
+    // The buttons that open and close this table disappear, so the keyboard needs another place.
+    use_effect_with((), |()| {
+        if !is_clicked() {
+            recover(BACK);
+        }
+    });
+    let onclick = use_dispatch().reform(|_: MouseEvent| {
+        if !is_clicked() {
+            move_to("tab-logs");
+        }
+        PanelAction::ShowTable(Table::Logs).into()
+    });
+
     let Shown { keys, rows } = Shown::of(&props.view);
     let heads = keys.iter().map(|key| html! { <th key={key.clone()} scope="col">{ key }</th> });
     html! {
         <section class="panel log machines values" aria-label="Data">
+            <div class="way-back">
+                <button type="button" class="button small" id={BACK} {onclick}>{ "Back to the logs" }</button>
+            </div>
             <div class="scroll" tabindex="0" role="region" aria-label="Keys and values">
                 <table>
                     <caption class="unseen">{ "The state of each server, with a column for each key" }</caption>
@@ -29,7 +50,6 @@ pub(crate) fn Machines(props: &Props) -> Html {
                         <tr>
                             <th scope="col"><span class="unseen">{ "Server" }</span></th>
                             <th scope="col">{ "applied" }</th>
-                            <th scope="col">{ "fingerprint" }</th>
                             { keyed(heads) }
                         </tr>
                     </thead>
@@ -59,9 +79,8 @@ fn row(machine: &Machine) -> Html {
         });
         html! {
             <>
-                <td>{ state.applied.to_string() }</td>
                 <td class={state.diverged.then_some("diverged")}>
-                    { &state.hash }
+                    { state.applied.to_string() }
                     if state.diverged {
                         <span class="why-not">{ " diverged" }</span>
                     }
@@ -81,7 +100,7 @@ fn row(machine: &Machine) -> Html {
             if let Some(cells) = cells {
                 { cells }
             } else {
-                <td colspan="3" class="muted">{ "no state while crashed" }</td>
+                <td colspan="2" class="muted">{ "no state while crashed" }</td>
             }
         </tr>
     }

@@ -5,6 +5,7 @@
 //!
 //! `RAFTARIUM_SEEDS=17 cargo test -p raftarium-ui visits -- --include-ignored --nocapture` prints the sentences of a visit.
 
+mod data;
 mod members;
 mod repair;
 mod writes;
@@ -26,6 +27,7 @@ use raftarium_sim::{
     ClientId, Command, DiskSettings, LinkSettings, Op, Pace, PacketClass, ReadBy, Retries, ServerView, Setup, View,
 };
 
+use self::data::Executed;
 use self::members::Members;
 use self::repair::Repairs;
 use self::writes::{Claim, check_traffic, check_warning};
@@ -98,6 +100,7 @@ struct Visit {
 struct Cluster {
     members: Members,
     repairs: Repairs,
+    data: Executed,
     /// The last claim that a copy has confirmed, and the circumstances in which it did.
     confirmed: Option<(Claim, String)>,
 }
@@ -195,6 +198,7 @@ impl Cluster {
         }
 
         check_marks(line, state);
+        self.data.check(state);
         line.meter.iter().for_each(|meter| check_meter(line, meter, view));
         check_meter_of_lab(line, meter, view);
         self.members.follow(view);

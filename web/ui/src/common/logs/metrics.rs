@@ -4,8 +4,10 @@
 //! grow: first the type, then the second line of a cell, and in an exercise at last its words. What still doesn't fit
 //! scrolls. Each step moves all cells, so there are only a few.
 
+use raftarium_sim::notation::Data;
 use raftarium_sim::{EntryView, Op, View};
 
+use super::data_column::{Amount, DataColumn, Need};
 use crate::widgets::geometry::Size;
 use crate::widgets::trig::within;
 use raftarium_sim::notation::cluster::last_index;
@@ -39,6 +41,9 @@ const LEGEND: f64 = 26.0;
 /// The smallest cell with a line for the names of pins.
 const NAMED_PINS: Size = Size { width: 60.0, height: 48.0 };
 
+/// In a narrower frame, data that the text doesn't need would soon have to give way to the logs.
+const ROOMY: f64 = 480.0;
+
 /// The purpose of the logs on the page.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Setting {
@@ -64,12 +69,21 @@ pub(crate) struct Metrics {
     /// Whether the words of the entries fit into the cells, besides the terms.
     pub(crate) has_words: bool,
     pub(crate) has_legend: bool,
+    pub(crate) data: DataColumn,
 }
 
 impl Metrics {
     /// Returns the largest sizes with which the logs fit into a frame. If none do, the logs scroll at the smallest.
-    pub(crate) fn of(view: &View, rows: usize, setting: Setting, frame: Size) -> Self {
-        Self::fitting(Demand::of(view, rows), setting, frame)
+    pub(crate) fn of(view: &View, rows: usize, setting: Setting, frame: Size, data: &[Data], need: Need) -> Self {
+        let demand = Demand::of(view, rows);
+        let with_data = Self::fitting(Demand { data: Amount::of(data), ..demand }, setting, frame);
+        let has_room =
+            frame.width >= ROOMY && with_data.has_words && with_data.columns_in(frame.width) as f64 > demand.last;
+        match need {
+            Need::Always => with_data,
+            Need::WithRoom if has_room => with_data,
+            Need::WithRoom | Need::Never => Self::fitting(demand, setting, frame),
+        }
     }
 
     fn fitting(demand: Demand, setting: Setting, frame: Size) -> Self {
@@ -83,7 +97,16 @@ impl Metrics {
         let tallest = height / (HEAD + rows * if is_flat { 1.9 } else { ROW_MIN });
 
         let columns = demand.last + if setting == Setting::Lab { 0.0 } else { 1.0 };
-        let mut metrics = Self { column: 0.0, row: 0.0, head: 0.0, side: 0.0, text: 0.0, has_words: true, has_legend };
+        let mut metrics = Self {
+            column: 0.0,
+            row: 0.0,
+            head: 0.0,
+            side: 0.0,
+            text: 0.0,
+            has_words: true,
+            has_legend,
+            data: DataColumn::default(),
+        };
         for &step in &STEPS[..STEPS.len() - usize::from(setting == Setting::Lab)] {
             let text = (largest * step).min(tallest).max(TYPE_MIN).floor();
             let (head, side) = ((text * HEAD).ceil(), (text * NAMES).ceil());
@@ -95,8 +118,9 @@ impl Metrics {
             let usual = if demand.is_bare { COLUMN_BARE } else { COLUMN_USUAL * step };
             let column = (text * usual.max(before + demand.letters * LETTER + EDGES)).ceil();
 
-            metrics = Self { column, row, head, side, text, ..metrics };
-            if side + columns * column <= frame.width {
+            let data = demand.data.map(|amount| amount.column(text, row, frame.width)).unwrap_or_default();
+            metrics = Self { column, row, head, side, text, data, ..metrics };
+            if side + columns * column + data.width <= frame.width {
                 return metrics;
             }
         }
@@ -106,7 +130,7 @@ impl Metrics {
     /// Narrows the smallest cells, which cuts long commands. The lab scrolls instead of cutting most of its commands.
     /// An exercise may also drop the words, to show whole logs.
     fn squeezed(self, demand: Demand, setting: Setting, width: f64) -> Self {
-        let share = ((width - self.side) / demand.last.max(1.0)).floor();
+        let share = ((width - self.side - self.data.width) / demand.last.max(1.0)).floor();
         let term = if setting == Setting::Lab { 1.6 } else { 1.0 };
         let before = if self.is_flat() { term } else { 0.0 };
         let most = match setting {
@@ -128,8 +152,9 @@ impl Metrics {
 
     /// Returns the sizes as the style of an element around the table.
     pub(crate) fn style(self) -> String {
-        let Self { column, row, head, side, text, .. } = self;
-        format!("--row:{row}px;--column:{column}px;--head:{head}px;--side:{side}px;font-size:{text}px")
+        let Self { column, row, head, side, text, data: DataColumn { width, across, .. }, .. } = self;
+        let data = format!("--data:{width}px;--across:{across}");
+        format!("--row:{row}px;--column:{column}px;--head:{head}px;--side:{side}px;{data};font-size:{text}px")
     }
 
     /// Whether pins have room for their names. The table below the logs of a lesson always has the names.
@@ -154,7 +179,7 @@ impl Metrics {
 
     /// Returns the number of whole columns in a frame of this width. It is at least one.
     pub(crate) fn columns_in(self, width: f64) -> u64 {
-        (((width - self.side) / self.column) as u64).max(1)
+        (((width - self.side - self.data.width) / self.column) as u64).max(1)
     }
 
     /// Returns the number of letters of a remark that fit into this width.
@@ -177,6 +202,8 @@ struct Demand {
     membership_letters: f64,
     /// Whether the logs begin with entries that have only terms.
     is_bare: bool,
+    /// The data beside the logs, if they show it.
+    data: Option<Amount>,
 }
 
 impl Demand {
@@ -193,6 +220,7 @@ impl Demand {
             usual_letters: entries().map(length).sum::<usize>().div_ceil(entries().count().max(1)) as f64,
             membership_letters: memberships.map(length).max().unwrap_or(0) as f64,
             is_bare: entries().next().is_some_and(EntryView::is_bare),
+            data: None,
         }
     }
 }
@@ -232,6 +260,7 @@ mod tests {
             usual_letters: 3.0,
             membership_letters: 0.0,
             is_bare: false,
+            data: None,
         }
     }
 

@@ -4,6 +4,7 @@
 //! [`metrics`]. [`scene`] describes the visible part as a picture, which `picture::logs` draws. [`saved`] gives the
 //! same picture to the SVG writer.
 
+mod data_column;
 pub(crate) mod marks;
 mod metrics;
 mod panel;
@@ -18,12 +19,14 @@ use raftarium_sim::View;
 use raftarium_sim::core::Instant;
 use yew::prelude::*;
 
+use self::data_column::Need;
 use self::marks::{Candidates, Fates, Marks};
 use self::metrics::Setting;
 use self::panel::Panel;
 use self::scene::Detail;
 use crate::common::staging::{Audience, Staging};
 use crate::facts::overwritten::Overwritten;
+use crate::facts::variables::Variable;
 use crate::picture::primer::Concept;
 use crate::picture::use_side;
 use crate::state::learn::attack::ledger::Ledger;
@@ -74,6 +77,7 @@ pub(crate) fn Log(props: &Props) -> Html {
             {marks}
             {setting}
             {detail}
+            data={need_for_data(&page, &staging)}
         />
     }
 }
@@ -86,6 +90,24 @@ fn detail(state: &State, staging: &Staging<'_>) -> Option<Detail> {
         Audience::Course | Audience::Exercise if staging.is_test => Some(Detail::Exam),
         Audience::Course | Audience::Exercise => Some(Detail::Lesson(named_variables(state))),
     }
+}
+
+/// Returns whether the data stands beside the logs. In a test, it would tell which entries are committed.
+fn need_for_data(state: &State, staging: &Staging<'_>) -> Need {
+    let is_subject = || state.place.is_about_data() || named_variables(state).contains(&Variable::StateMachine);
+    match staging.audience {
+        Audience::Lab => Need::Always,
+        Audience::Tour if staging.primer.shows(Concept::Values) => Need::WithRoom,
+        Audience::Course | Audience::Exercise if !staging.is_test && is_subject() => Need::Always,
+        Audience::Course if state.place.has_writes() => Need::WithRoom,
+        Audience::Tour | Audience::Course | Audience::Exercise => Need::Never,
+    }
+}
+
+/// Returns the data that the lab draws beside the logs.
+#[cfg(test)]
+pub(crate) fn drawn_data(state: &State) -> Vec<raftarium_sim::notation::Data> {
+    marks::data(state)
 }
 
 /// Returns the whole logs as the page draws them. `None` if it draws none.

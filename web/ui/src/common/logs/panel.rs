@@ -9,6 +9,7 @@ use raftarium_sim::{ServerView, View};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use super::data_column::Need;
 use super::marks::Marks;
 use super::metrics::{Metrics, Setting};
 use super::scene::{Detail, LogSource};
@@ -24,7 +25,7 @@ use crate::picture::primer::{Concept, Primer};
 use crate::picture::use_side;
 use crate::picture::words::Word;
 use crate::state::learn::attack::ledger::Ledger;
-use crate::state::{LogCell, PanelAction, Selection, Side, use_dispatch};
+use crate::state::{Dispatch, LogCell, PanelAction, Selection, Side, Table, use_dispatch};
 use crate::widgets::geometry::Size;
 use raftarium_sim::notation::cluster::{end_of, last_index};
 
@@ -41,6 +42,7 @@ pub(super) struct Props {
     pub(super) marks: Rc<Marks>,
     pub(super) setting: Setting,
     pub(super) detail: Detail,
+    pub(super) data: Need,
     /// The displayed part of a lesson.
     pub(super) beat: Option<Beat>,
     pub(super) ledger: Option<Rc<Ledger>>,
@@ -60,7 +62,7 @@ pub(super) fn Panel(props: &Props) -> Html {
     let setting = props.setting;
     let ledger = props.ledger.as_deref();
     let rows = view.servers.len() + usize::from(ledger.is_some());
-    let metrics = Metrics::of(view, rows, setting, outer);
+    let metrics = Metrics::of(view, rows, setting, outer, &props.marks.data, props.data);
     let has_bar = metrics.head + rows as f64 * metrics.row > outer.height + 1.0;
     let size = Size { width: outer.width - if has_bar { SCROLL_BAR } else { 0.0 }, ..outer };
     let selected = match props.selection {
@@ -146,6 +148,7 @@ pub(super) fn Panel(props: &Props) -> Html {
             }
         })
     };
+    let ondata = (setting == Setting::Lab).then(|| open_data(&dispatch, side));
     let onpress = {
         let current = current.setter();
         Callback::from(move |spot: Spot| {
@@ -222,6 +225,8 @@ pub(super) fn Panel(props: &Props) -> Html {
                         {excerpt}
                         {onpress}
                         {onkey}
+                        data_title={if is_tour { "" } else { "data" }}
+                        {ondata}
                     />
                     { legend }
                 </div>
@@ -247,9 +252,25 @@ fn use_visible_row(node: &NodeRef, metrics: Metrics, place: Option<usize>) {
     });
 }
 
+/// Returns the callback that opens the table of all keys. In a comparison, that table shows one side.
+fn open_data(dispatch: &Dispatch, side: Side) -> Callback<()> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |()| {
+        if side != Side::Only {
+            dispatch.emit(PanelAction::LookInto(side).into());
+        }
+        dispatch.emit(PanelAction::ShowTable(Table::Data).into());
+    })
+}
+
 /// Adapts the end of each row to a frame of this `width`, from which `hidden` columns have scrolled away.
 fn fit_row_ends(picture: &mut Picture, servers: &[ServerView], metrics: Metrics, hidden: u64, width: f64) {
     for (row, server) in picture.rows.iter_mut().zip(servers) {
+        match &mut row.data {
+            Some(data) if metrics.data.pairs > 0 => data.shorten(metrics.data.pairs),
+            _ => row.data = None,
+        }
+
         let end = end_of(server);
         if (1..=hidden).contains(&end.0) {
             row.hidden_end = Some(end);
@@ -257,7 +278,7 @@ fn fit_row_ends(picture: &mut Picture, servers: &[ServerView], metrics: Metrics,
         }
 
         if let (Some(remark), Some(last)) = (&mut row.remark, row.cells.last()) {
-            let spare = width - metrics.left(last.index.0 + 1 - hidden);
+            let spare = width - metrics.data.width - metrics.left(last.index.0 + 1 - hidden);
             abridge(remark, metrics.letters_in(spare));
         }
     }

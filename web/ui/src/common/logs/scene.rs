@@ -7,6 +7,7 @@ use raftarium_sim::{ServerView, View};
 
 use super::marks::{Arrival, Marks};
 use super::window::Window;
+use crate::facts::numbering::Numbering;
 use crate::facts::overwritten::Overwritten;
 use crate::facts::variables::Variable;
 use crate::picture::primer::{Concept, Primer};
@@ -61,6 +62,7 @@ impl LogSource<'_> {
     fn row(&self, server: &ServerView, indexes: &[LogIndex]) -> Row {
         let mut row = cluster::row(self.view, server, indexes);
         row.owner = Some(Owner { term: server.term, role: server.role });
+        row.data = self.marks.data.get(Numbering::of(self.view).place(server.id)).cloned();
         for cell in &mut row.cells {
             self.mark(server, cell);
             if let Some(ledger) = self.ledger {

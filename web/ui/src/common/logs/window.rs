@@ -103,9 +103,18 @@ impl Scroll {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::common::logs::data_column::DataColumn;
 
-    const METRICS: Metrics =
-        Metrics { column: 37.0, row: 30.0, head: 27.0, side: 50.0, text: 12.0, has_words: true, has_legend: false };
+    const METRICS: Metrics = Metrics {
+        column: 37.0,
+        row: 30.0,
+        head: 27.0,
+        side: 50.0,
+        text: 12.0,
+        has_words: true,
+        has_legend: false,
+        data: DataColumn { width: 0.0, across: 0, pairs: 0 },
+    };
 
     fn fitted(fitting: u64, last: u64) -> Scroll {
         let mut scroll = Scroll::default();

@@ -2,7 +2,7 @@
 
 use raftarium_sim::core::sorted::SortedSet;
 use raftarium_sim::core::{LogIndex, NodeId};
-use raftarium_sim::{PairView, ServerView, View};
+use raftarium_sim::{ServerView, View};
 
 use crate::facts::names;
 
@@ -25,8 +25,6 @@ pub(crate) struct Machine {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct MachineState {
     pub(crate) applied: LogIndex,
-    /// The hash of all keys and values.
-    pub(crate) hash: String,
     /// Whether another server has applied the same entries but has a different state. Correct servers never diverge.
     pub(crate) diverged: bool,
     /// The value of each key, and whether it differs from the value on the server that has applied the most entries.
@@ -44,7 +42,6 @@ impl Machines {
             };
             let state = server.role.map(|_| MachineState {
                 applied: server.applied,
-                hash: format!("{:08x}", hash(&server.state)),
                 diverged: up().any(|other| other.applied == server.applied && other.state != server.state),
                 values: keys
                     .iter()
@@ -60,13 +57,6 @@ impl Machines {
         let rows = view.servers.iter().map(row).collect();
         Self { keys: keys.into_iter().map(Into::into).collect(), rows }
     }
-}
-
-/// Returns the FNV-1a hash of all keys and values. Each text ends with a byte that never occurs in UTF-8.
-fn hash(pairs: &[PairView]) -> u32 {
-    let texts = pairs.iter().flat_map(|pair| [&pair.key, &pair.value]);
-    let bytes = texts.flat_map(|text| text.bytes().chain([0xff]));
-    bytes.fold(0x811c_9dc5, |hash: u32, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }
 
 #[cfg(test)]
@@ -101,7 +91,6 @@ mod tests {
         timeline.seek(Instant::from_millis(1_500));
         let states = state(&Machines::of(&timeline.view()));
         assert!(states.iter().all(|state| state.values == [(Some("1".to_owned()), false)]), "{states:?}");
-        assert!(states.windows(2).all(|pair| pair[0].hash == pair[1].hash));
     }
 
     #[test]
@@ -116,13 +105,5 @@ mod tests {
             machines.rows.iter().filter_map(|row| row.state.as_ref()).map(|state| state.diverged).collect()
         };
         assert_eq!(diverged(Machines::of(&view)), [true, true]);
-    }
-
-    #[test]
-    fn the_hash_separates_keys_and_values() {
-        let pair = |key: &str, value: &str| PairView { key: key.into(), value: value.into() };
-        let all = [vec![], vec![pair("a", "bc")], vec![pair("ab", "c")], vec![pair("a", "b"), pair("c", "")]];
-        let hashes: SortedSet<u32> = all.iter().map(|pairs| hash(pairs)).collect();
-        assert_eq!(hashes.len(), all.len());
     }
 }

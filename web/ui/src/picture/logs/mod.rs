@@ -12,6 +12,7 @@
 
 mod button;
 mod cell;
+mod data;
 mod head;
 mod legend;
 mod row;
@@ -61,6 +62,12 @@ pub(crate) struct Props {
     pub(crate) onpress: Callback<Spot>,
     #[prop_or_default]
     pub(crate) onkey: Callback<KeyPress>,
+    /// The heading of the column of data.
+    #[prop_or_default]
+    pub(crate) data_title: &'static str,
+    /// Makes that column a button.
+    #[prop_or_default]
+    pub(crate) ondata: Option<Callback<()>>,
 }
 
 /// A table with a row for each log and a column for each index.
@@ -91,6 +98,9 @@ pub(crate) fn LogTable(props: &Props) -> Html {
             if skipped.is_some() {
                 { floating_names(props, above) }
             }
+            if picture.rows.iter().any(|row| row.data.is_some()) {
+                { data::column(&picture.rows, empty_rows(above), props.data_title, &primer.words, props.ondata.as_ref()) }
+            }
             <div
                 role="table"
                 aria-label={&props.label}
@@ -119,7 +129,7 @@ fn floating_names(props: &Props, rows_above: usize) -> Html {
 fn empty_rows(count: usize) -> Html {
     html! {
         if count > 0 {
-            <div style={format!("height:calc({count} * var(--row))")} />
+            <span style={format!("display:block;height:calc({count} * var(--row))")} />
         }
     }
 }

@@ -1,7 +1,7 @@
 //! A row of the table: the name, the snapshot, the cells, the pins and the remark.
 
 use raftarium_sim::core::{LogIndex, Role};
-use raftarium_sim::notation::{Button, News, Owner, Pin, Remark, Row, Snapshot};
+use raftarium_sim::notation::{Button, Data, News, Owner, Pin, Remark, Row, Snapshot};
 use yew::prelude::*;
 
 use super::button::{Spot, as_button, verdict};
@@ -57,6 +57,7 @@ pub(super) fn Line(LineProps { row, ids, primer, position, skipped }: &LineProps
             { keyed(row.pins.iter().copied().map(pin)) }
             // Yew pairs children from the end, so a missing child here would recreate the cells.
             { row.remark.as_ref().map(remark).unwrap_or_default() }
+            { row.data.as_ref().map(flow).unwrap_or_default() }
         </div>
     }
 }
@@ -171,6 +172,15 @@ fn pin(pin: Pin) -> Html {
         <span key={name} class={classes!("pin", name)} {style} translate="no" aria-hidden="true">
             <span>{ format!("{name} ") }</span><b>{ value.0 }</b>
         </span>
+    }
+}
+
+/// Draws the line of the arrow from a log to its data. A crashed server applies nothing, so it has no arrow.
+fn flow(data: &Data) -> Html {
+    html! {
+        if !data.is_down {
+            <i class={classes!("flow", data.is_fresh().then_some("is-fresh"))} />
+        }
     }
 }
 

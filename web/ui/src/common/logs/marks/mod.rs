@@ -9,11 +9,12 @@ use std::ops::Range;
 
 use raftarium_sim::core::{EntryId, Membership, Role};
 use raftarium_sim::levels::entry_at;
-use raftarium_sim::notation::{Harm, Remark, cluster};
+use raftarium_sim::notation::{Data, Harm, Remark, cluster};
 use raftarium_sim::{EntryView, ServerView, View, World};
 
 pub(crate) use self::fates::{Candidates, Fates};
 pub(crate) use self::fresh::{Arrival, just_arrived, just_committed};
+use crate::common::staging::Staging;
 use crate::facts::names;
 use crate::state::State;
 
@@ -27,6 +28,8 @@ pub(crate) struct Marks {
     pub(crate) harm: Option<Harm>,
     /// The members before the first change, if they are known.
     pub(crate) founders: Option<Membership>,
+    /// The data of each server. A recording has none.
+    pub(crate) data: Vec<Data>,
 }
 
 impl Marks {
@@ -43,6 +46,7 @@ impl Marks {
             fates,
             harm: Harm::of(&state.run.view, &state.run.all_records()),
             founders: founders(state),
+            data: data(state),
         }
     }
 
@@ -57,6 +61,12 @@ impl Marks {
         let opens = opens_term.then(|| format!("opens term {}", server.term))?;
         Some(remark(format!("an empty entry that {opens}"), &opens))
     }
+}
+
+/// Returns the data of each server. In a lesson, a change is news only in its own beat.
+pub(super) fn data(state: &State) -> Vec<Data> {
+    let (servers, told) = (&state.run.view.servers, Staging::of(state).beat.map(|beat| beat.from));
+    state.run.with_world(|world| servers.iter().filter_map(|server| Data::of(world, server.id, told)).collect())
 }
 
 /// Returns the members at the start. `None` for a recording, and if the servers begin with different members.

@@ -1,0 +1,115 @@
+//! The data of a server, as it stands beside its log.
+//!
+//! A state machine can have more keys than a picture has room for. So [`Data`] lists the keys that have changed last,
+//! and each picture takes as many of them as fit.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+use core::time::Duration;
+
+use raftarium_core::{Instant, NodeId};
+use serde::Serialize;
+
+use crate::world::World;
+use crate::world::server::Process;
+use crate::world::server::changes::KEYS_MAX;
+
+/// The simulated time for which a change stands out: more than a second at the speed of an idle cluster.
+const FRESH: Duration = Duration::from_millis(60);
+
+/// The contents of a server's state machine.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Data {
+    /// A few keys, beginning with the one that has changed last.
+    pub pairs: Vec<Pair>,
+    /// The number of further keys that have a value.
+    pub more: usize,
+    /// Whether the server is down. It has no data then, because a state machine is only in memory.
+    pub is_down: bool,
+}
+
+/// A key with its value.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Pair {
+    /// The key.
+    pub key: String,
+    /// The value. `None` if the server has removed the key a moment ago.
+    pub value: Option<String>,
+    /// Whether the value has changed a moment ago.
+    pub is_fresh: bool,
+}
+
+impl Data {
+    /// Returns the data of a server. Changes up to the time `told` are no news. `None` if the world has no such server,
+    /// and for a recording, whose commands the simulator can't execute.
+    #[must_use]
+    pub fn of(world: &World, server: NodeId, told: Option<Instant>) -> Option<Self> {
+        if world.is_recorded() {
+            return None;
+        }
+        let Process::Up(running) = &world.servers().iter().find(|other| other.id == server)?.process else {
+            return Some(Self { is_down: true, ..Self::default() });
+        };
+        let (kv, changes) = (&running.machine.kv, running.machine.changes.latest_first());
+
+        let mut data = Self::default();
+        for change in changes {
+            let is_fresh = world.now().since(change.at) < FRESH && Some(change.at) > told;
+            let value = kv.value(&change.key);
+            if value.is_some() || is_fresh {
+                data.add(&change.key, value, is_fresh);
+            }
+        }
+        for (key, value) in kv.iter().filter(|(key, _)| changes.iter().all(|change| change.key != *key)) {
+            data.add(key, Some(value), false);
+        }
+        Some(data)
+    }
+
+    fn add(&mut self, key: &str, value: Option<&str>, is_fresh: bool) {
+        if value.is_some_and(|value| is_filler(key, value)) {
+            return;
+        }
+        if self.pairs.len() < KEYS_MAX {
+            self.pairs.push(Pair { key: key.into(), value: value.map(String::from), is_fresh });
+        } else {
+            self.more += 1;
+        }
+    }
+
+    /// Keeps only the `count` keys that have changed last. It sorts them by key, so that a write moves none of them.
+    pub fn shorten(&mut self, count: usize) {
+        let mut kept: Vec<Pair> = Vec::new();
+        for pair in self.pairs.drain(..) {
+            if kept.len() < count {
+                kept.insert(kept.partition_point(|other| other.key < pair.key), pair);
+            } else {
+                self.more += usize::from(pair.value.is_some());
+            }
+        }
+        self.pairs = kept;
+    }
+
+    /// Whether the data has changed a moment ago.
+    #[must_use]
+    pub fn is_fresh(&self) -> bool {
+        self.pairs.iter().any(|pair| pair.is_fresh)
+    }
+}
+
+impl Pair {
+    /// Returns `x=1`, or only the key if it has no value any more.
+    #[must_use]
+    pub fn text(&self) -> String {
+        self.value.as_ref().map_or_else(|| self.key.clone(), |value| format!("{}={value}", self.key))
+    }
+}
+
+/// Whether a pair comes from an entry that a setup describes by its term alone. Such an entry shows no command.
+#[must_use]
+pub fn is_filler(key: &str, value: &str) -> bool {
+    key.starts_with("entry ") && value.starts_with("term ")
+}
