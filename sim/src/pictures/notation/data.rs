@@ -93,6 +93,20 @@ impl Data {
         self.pairs = kept;
     }
 
+    /// Returns the data in one line, such as `x=1 y=2 +3`.
+    #[must_use]
+    pub fn text(&self) -> String {
+        let mut words = Vec::from_iter(self.pairs.iter().filter(|pair| pair.value.is_some()).map(Pair::text));
+        if self.more > 0 {
+            words.push(format!("+{}", self.more));
+        }
+        match (self.is_down, words.is_empty()) {
+            (true, _) => "crashed".into(),
+            (false, true) => "empty".into(),
+            (false, false) => words.join(" "),
+        }
+    }
+
     /// Whether the data has changed a moment ago.
     #[must_use]
     pub fn is_fresh(&self) -> bool {

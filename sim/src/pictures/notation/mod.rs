@@ -15,6 +15,7 @@ mod html;
 mod labels;
 mod legend;
 mod moments;
+mod repair;
 mod scene;
 mod strip;
 mod svg;
@@ -31,6 +32,7 @@ pub use self::harm::Harm;
 pub use self::labels::Subject;
 pub use self::legend::Mark;
 pub use self::moments::{Arrow, Caption, Moment, Note};
+pub use self::repair::{Comparison, Likeness, Repaired, last_marked};
 pub use self::scene::{Message, Scene};
 pub use self::strip::Strip;
 pub use self::svg::{Layout, draw_legend, draw_sample};
@@ -73,6 +75,10 @@ pub struct Row {
     pub commit: Option<LogIndex>,
     /// The variables that point into this log.
     pub pins: Vec<Pin>,
+    /// The entries that a repair compares with those of another row.
+    pub compared: Vec<Comparison>,
+    /// The other marks of a log that a leader repairs.
+    pub repair: Option<Repaired>,
     /// Whether applied entries have a mark.
     pub shows_applied: bool,
     /// The last index, if the whole log has scrolled out of sight.
@@ -191,6 +197,8 @@ pub struct Tile {
 pub enum News {
     /// The server has added the entry to its log.
     Arrived,
+    /// A repair has brought the entry.
+    Repaired,
     /// The cluster has committed the entry.
     Committed,
 }

@@ -11,7 +11,7 @@ use core::fmt::Write;
 use raftarium_core::{Role, Term};
 
 use super::wrap::width_of;
-use super::{Mark, Owner, Picture, Remark, Row, Snapshot, Tile};
+use super::{Data, Mark, Owner, Picture, Remark, Row, Snapshot, Tile};
 use crate::pictures::chart::escape;
 
 /// The height of an entry.
@@ -142,6 +142,23 @@ impl Layout {
             }
         }
         bottom
+    }
+
+    /// Draws the data of each row from `left` on, for a picture that begins at `top`. Returns the right edge.
+    pub fn draw_data(self, svg: &mut String, picture: &Picture, left: usize, top: usize) -> usize {
+        let texts = picture.rows.iter().map(|row| row.data.as_ref().map(Data::text).unwrap_or_default());
+        let width = texts.clone().map(|words| width_of(&words)).max().unwrap_or(0) + 4 * GAP;
+        if picture.rows.iter().all(|row| row.data.is_none()) {
+            return left;
+        }
+
+        text(svg, left + 2 * GAP, top + LINE - 3, FAINT, "data");
+        for (position, words) in texts.enumerate() {
+            let y = top + self.middle_of(position) - TILE / 2;
+            rectangle(svg, Area { x: left, y, width, height: TILE }, GREY, "0", "");
+            text(svg, left + 2 * GAP, y + 20, "", &words);
+        }
+        left + width + 1
     }
 
     /// Draws a name in the colour of its server's term. Two leaders of one term are red.

@@ -19,7 +19,6 @@ pub(crate) struct RingAndLogs {
 /// Returns the pictures. The logs show `calm`, which may be a few frames old.
 #[hook]
 pub(crate) fn use_ring_and_logs(state: &State, calm: &State) -> RingAndLogs {
-    let gone = use_memo(state.panel_version, |_| calm.overwritten());
     let mistaken = use_memo(Rc::clone(&state.run.view), |_| state.run.mistaken());
     let ledger = use_memo(state.panel_version, |_| {
         Staging::of(calm).shows_saved_writes.then(|| Rc::new(Ledger::of_receipts(&calm.run.view)))
@@ -39,7 +38,7 @@ pub(crate) fn use_ring_and_logs(state: &State, calm: &State) -> RingAndLogs {
         />
     };
     let logs = html! {
-        <Log view={Rc::clone(&calm.run.view)} selection={calm.selection()} {gone} {learning} ledger={Option::clone(&ledger)} />
+        <Log view={Rc::clone(&calm.run.view)} selection={calm.selection()} {learning} ledger={Option::clone(&ledger)} />
     };
     RingAndLogs { ring, logs }
 }

@@ -14,7 +14,6 @@ pub(crate) mod lives;
 pub(crate) mod mistaken;
 pub(crate) mod names;
 pub(crate) mod numbering;
-pub(crate) mod overwritten;
 pub(crate) mod parting;
 pub(crate) mod pointed;
 pub(crate) mod promise;

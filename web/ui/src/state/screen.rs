@@ -7,7 +7,6 @@ use raftarium_sim::scenario::{Scenario, Untold};
 use raftarium_sim::share::trace;
 use raftarium_sim::{RunError, Timed, Timeline};
 
-use crate::facts::overwritten::{Overwritten, overwritten};
 use crate::state::lab::whiteboard::Editor;
 use crate::state::learn::attack::Phase;
 use crate::state::learn::lesson::{Learning, Turn};
@@ -45,15 +44,6 @@ impl State {
         shown.run.schedule = Rc::clone(&self.run.schedule);
         shown.playback.playing = self.playback.playing;
         shown
-    }
-
-    /// Returns the entries that were erased shortly before now. In a later beat, they would hide their successors.
-    pub(crate) fn overwritten(&self) -> Vec<Overwritten> {
-        let beat = self.place.lesson().and_then(|lesson| lesson.shown());
-        let begins = beat.map(|beat| beat.from).filter(|from| *from < self.playback.now);
-        let timeline = self.run.timeline.borrow();
-        let earlier = timeline.records().partition_point(|record| Some(record.at) < begins);
-        overwritten(&timeline.records()[earlier..], self.playback.now)
     }
 
     /// Returns the ids of the elements to highlight. A comparison highlights the same servers and entries in both

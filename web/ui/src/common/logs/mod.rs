@@ -25,7 +25,6 @@ use self::metrics::Setting;
 use self::panel::Panel;
 use self::scene::Detail;
 use crate::common::staging::{Audience, Staging};
-use crate::facts::overwritten::Overwritten;
 use crate::facts::variables::Variable;
 use crate::picture::primer::Concept;
 use crate::picture::use_side;
@@ -41,8 +40,6 @@ const OUTLOOK_FRAMES: u64 = 30;
 pub(crate) struct Props {
     pub(crate) view: Rc<View>,
     pub(crate) selection: Selection,
-    /// The entries that were just deleted.
-    pub(crate) gone: Rc<Vec<Overwritten>>,
     /// Two beats of a lesson can show the same view with different pins, so a new beat must draw the logs again.
     #[prop_or_default]
     pub(crate) learning: Option<Rc<Learning>>,
@@ -71,7 +68,6 @@ pub(crate) fn Log(props: &Props) -> Html {
         <Panel
             view={Rc::clone(&props.view)}
             selection={props.selection}
-            gone={Rc::clone(&props.gone)}
             beat={staging.beat.cloned()}
             ledger={props.ledger.clone()}
             {marks}
@@ -115,14 +111,7 @@ pub(crate) fn drawn_data(state: &State) -> Vec<raftarium_sim::notation::Data> {
 pub(crate) fn drawn(state: &State) -> Option<raftarium_sim::notation::Picture> {
     let (view, detail) = (&state.run.view, detail(state, &Staging::of(state)).filter(|_| state.place.has_logs())?);
     let marks = Marks::with_fates(state, Fates::default());
-    let scene = scene::LogSource {
-        view,
-        marks: &marks,
-        detail: &detail,
-        gone: &[],
-        ledger: None,
-        selection: state.selection(),
-    };
+    let scene = scene::LogSource { view, marks: &marks, detail: &detail, ledger: None, selection: state.selection() };
 
     let columns = 1..=raftarium_sim::notation::cluster::last_index(view);
     Some(scene.picture(&window::Window { columns, rows: 0..view.servers.len() }))

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{LogIndex, NodeId};
 use raftarium_sim::gallery::Beat;
-use raftarium_sim::notation::{Button, Mark, Picture, Remark};
+use raftarium_sim::notation::{Button, Mark, Picture, Remark, last_marked};
 use raftarium_sim::{ServerView, View};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -13,13 +13,12 @@ use super::data_column::Need;
 use super::marks::Marks;
 use super::metrics::{Metrics, Setting};
 use super::scene::{Detail, LogSource};
-use super::subject::first_in_question;
+use super::subject::{first_in_question, first_in_repair};
 use super::window::{Extent, Scroll};
 use crate::browser::size::use_size;
 use crate::browser::{element, focus};
 use crate::facts::names;
 use crate::facts::numbering::Numbering;
-use crate::facts::overwritten::Overwritten;
 use crate::picture::logs::{Excerpt, KeyPress, LogTable, Spot, legend};
 use crate::picture::primer::{Concept, Primer};
 use crate::picture::use_side;
@@ -38,7 +37,6 @@ const OPENING: Size = Size { width: 620.0, height: 400.0 };
 pub(super) struct Props {
     pub(super) view: Rc<View>,
     pub(super) selection: Selection,
-    pub(super) gone: Rc<Vec<Overwritten>>,
     pub(super) marks: Rc<Marks>,
     pub(super) setting: Setting,
     pub(super) detail: Detail,
@@ -75,8 +73,17 @@ pub(super) fn Panel(props: &Props) -> Html {
     let beat = if last > fitting { props.beat.as_ref() } else { None };
     let subject = beat.and_then(|beat| first_in_question(beat, view, fitting));
     let subject = subject.or_else(|| Some(ledger?.subject?.0));
+    let repairs = &props.marks.repairs;
+    let in_repair =
+        if subject.is_none() && selected.is_none() { first_in_repair(repairs, view, fitting) } else { None };
     use_memo(beat.map(|beat| (beat.from, subject, fitting)), |_| scroll.borrow_mut().follow());
-    let extent = Extent { fitting, last, selected: selected.map(|entry| entry.index.0).or(subject) };
+    use_memo(in_repair, |_| scroll.borrow_mut().follow_unless_left());
+
+    // A pin or a deleted entry can lie after the longest log.
+    let reach =
+        repairs.iter().map(|repair| last_marked(repair).max(repair.pin.map(|pin| pin.next).unwrap_or_default()).0);
+    let selected_index = selected.map(|entry| entry.index.0).or(subject).or(in_repair);
+    let extent = Extent { fitting, last: reach.fold(last, u64::max), selected: selected_index };
     scroll.borrow_mut().fit(extent);
 
     let hidden = scroll.borrow().hidden;
@@ -84,14 +91,7 @@ pub(super) fn Panel(props: &Props) -> Html {
     let excerpt =
         Excerpt { rows_above: drawn.rows.start, rows_below: view.servers.len() - drawn.rows.end, last_index: last };
 
-    let scene = LogSource {
-        view,
-        marks: &props.marks,
-        detail: &props.detail,
-        gone: &props.gone,
-        ledger,
-        selection: props.selection,
-    };
+    let scene = LogSource { view, marks: &props.marks, detail: &props.detail, ledger, selection: props.selection };
     let mut picture = scene.picture(&drawn);
     fit_row_ends(&mut picture, &view.servers[drawn.rows], metrics, hidden, size.width);
 
@@ -114,10 +114,11 @@ pub(super) fn Panel(props: &Props) -> Html {
             frame.set_scroll_left((*hidden as f64 * column) as i32);
         }
     });
-    // Where the rows don't fit, a new leader's log comes into view, and so does that of a selected entry.
+    // Where the rows don't fit, a new leader's log comes into view, and so do a repaired log and a selected entry.
     let leader = names::leader(view).filter(|_| has_bar).map(|leader| leader.id);
     let place = |server| Numbering::of(view).place(server);
     use_visible_row(&node, metrics, leader.map(place));
+    use_visible_row(&node, metrics, repairs.first().filter(|_| has_bar).map(|repair| place(repair.follower)));
     use_visible_row(&node, metrics, selected.map(|entry| place(entry.server)));
     use_effect({
         let wanted = Rc::clone(&wanted);
@@ -182,7 +183,7 @@ pub(super) fn Panel(props: &Props) -> Html {
     let mut marks = picture.legend();
     marks.retain(|mark| *mark != Mark::Term || !metrics.names_terms());
     let legend = metrics.has_legend.then(|| legend(&marks));
-    let has_labels = props.detail != Detail::Lab && picture.rows.iter().any(|row| !row.pins.is_empty());
+    let has_labels = props.detail.names_pins() && picture.rows.iter().any(|row| !row.pins.is_empty());
     // With this width, the first visible column is whole at the end of the scroll bar.
     let beyond = extent.overflow() as f64 * metrics.column;
     let style = format!("width:calc(100% + {beyond}px);--frame:{}px;{}", size.width, metrics.style());
@@ -196,6 +197,7 @@ pub(super) fn Panel(props: &Props) -> Html {
         metrics.names_terms().then_some("named-terms"),
         (!primer.shows(Concept::EntryTerms)).then_some("no-terms"),
         (!metrics.has_words).then_some("terms-only"),
+        metrics.has_named_pins().then_some("has-lanes"),
         has_labels.then_some("pinned"),
         (has_labels && metrics.has_named_pins()).then_some("named-pins"),
     );
@@ -232,7 +234,7 @@ pub(super) fn Panel(props: &Props) -> Html {
                 </div>
             </div>
             <div class="below">
-                if hidden < extent.overflow() && !is_tour {
+                if hidden + fitting < last && !is_tour {
                     <button type="button" class="button small" onclick={to_newest}>
                         { format!("Go to entry {last}") }
                     </button>

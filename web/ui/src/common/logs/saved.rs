@@ -19,6 +19,8 @@ const WIDTH_MIN: usize = 480;
 const BLOCK_GAP: usize = 8;
 /// The most characters of a command. One long value would otherwise widen all columns.
 const COMMAND_MAX: usize = 24;
+/// The most keys in the data of a server.
+const PAIRS_MAX: usize = 4;
 
 /// Draws all entries of all servers at the displayed moment. Texts take the colour of the surrounding picture.
 pub(crate) fn draw(state: &State) -> Drawing {
@@ -33,13 +35,18 @@ fn draw_with(view: &View, marks: &Marks) -> Drawing {
     let whole = [picture(view, marks, first..=last)];
     let layout = Layout::of(&whole);
     let columns = ((WIDTH_MAX - layout.names) / layout.column).min(whole[0].columns.len()).max(1);
-    let width = layout.width(columns).max(WIDTH_MIN);
+    let mut width = layout.width(columns).max(WIDTH_MIN);
 
     let mut svg = r#"<g font-size="12">"#.to_owned();
     let mut top = 0;
     for start in (first..=last).step_by(columns) {
         let end = last.min(start + columns as u64 - 1);
-        top = layout.draw(&mut svg, &picture(view, marks, start..=end), top) + BLOCK_GAP;
+        let block = picture(view, marks, start..=end);
+        if end == last {
+            let left = layout.width(block.columns.len()) + 2 * BLOCK_GAP;
+            width = width.max(layout.draw_data(&mut svg, &block, left, top));
+        }
+        top = layout.draw(&mut svg, &block, top) + BLOCK_GAP;
     }
     let height = draw_legend(&mut svg, &whole, top, width);
     svg.push_str("</g>");
@@ -48,10 +55,15 @@ fn draw_with(view: &View, marks: &Marks) -> Drawing {
 }
 
 fn picture(view: &View, marks: &Marks, columns: RangeInclusive<u64>) -> Picture {
-    let scene = LogSource { view, marks, detail: &Detail::Lab, gone: &[], ledger: None, selection: Selection::Nothing };
+    let scene = LogSource { view, marks, detail: &Detail::Lab, ledger: None, selection: Selection::Nothing };
     let mut picture = scene.picture(&Window { columns, rows: 0..view.servers.len() });
 
     for (row, server) in picture.rows.iter_mut().zip(&view.servers) {
+        // A file has no pins, but its remarks tell of a repair.
+        row.pins.clear();
+        if let Some(data) = &mut row.data {
+            data.shorten(PAIRS_MAX);
+        }
         row.facts.push(format!("term {}", server.term));
         for tile in row.tiles_mut().filter(|tile| tile.command.chars().count() > COMMAND_MAX) {
             tile.command = tile.command.chars().take(COMMAND_MAX - 1).chain(['…']).collect();

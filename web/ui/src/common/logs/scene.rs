@@ -2,13 +2,12 @@
 
 use raftarium_sim::core::{EntryId, LogIndex, Role};
 use raftarium_sim::levels::entry_at;
-use raftarium_sim::notation::{Cell, Column, Commitment, Deleted, News, Owner, Picture, Pin, Remark, Row, Storage};
+use raftarium_sim::notation::{Cell, Column, Commitment, News, Owner, Picture, Pin, Remark, Row, Storage};
 use raftarium_sim::{ServerView, View};
 
 use super::marks::{Arrival, Marks};
 use super::window::Window;
 use crate::facts::numbering::Numbering;
-use crate::facts::overwritten::Overwritten;
 use crate::facts::variables::Variable;
 use crate::picture::primer::{Concept, Primer};
 use crate::picture::ring::layout::FEW;
@@ -31,12 +30,18 @@ pub(super) enum Detail {
     Exam,
 }
 
+impl Detail {
+    /// Whether the text names a variable that has a pin in each row.
+    pub(super) fn names_pins(&self) -> bool {
+        let has_pin = |it: &Variable| matches!(it, Variable::NextIndex | Variable::MatchIndex | Variable::CommitIndex);
+        matches!(self, Self::Lesson(variables) if variables.iter().any(has_pin))
+    }
+}
+
 pub(super) struct LogSource<'a> {
     pub(super) view: &'a View,
     pub(super) marks: &'a Marks,
     pub(super) detail: &'a Detail,
-    /// The entries that were just deleted.
-    pub(super) gone: &'a [Overwritten],
     pub(super) ledger: Option<&'a Ledger>,
     pub(super) selection: Selection,
 }
@@ -48,11 +53,23 @@ impl LogSource<'_> {
         let servers = &self.view.servers[window.rows.clone()];
         let rows = Vec::from_iter(servers.iter().map(|server| self.row(server, &indexes)));
 
+        let mut picture = Picture { columns: indexes.iter().map(|index| self.column(*index)).collect(), rows };
+        picture.mark_repairs(&self.marks.repairs);
+
         // A deleted entry can lie beyond the longest log.
-        let drawn = rows.iter().filter_map(|row| row.cells.last()).map(|cell| cell.index.0);
+        let drawn = picture.rows.iter().filter_map(|row| row.cells.last()).map(|cell| cell.index.0);
         let last = drawn.fold(last_index(self.view), u64::max);
-        let used = indexes.iter().take_while(|index| index.0 <= last);
-        Picture { columns: used.map(|index| self.column(*index)).collect(), rows }
+        picture.columns.retain(|column| column.index.0 <= last);
+
+        // The words of an attack matter more than those of a repair.
+        for (row, server) in picture.rows.iter_mut().zip(servers) {
+            if let Some(remark) = self.ledger.and_then(|ledger| ledger.remark(server.id))
+                && matches!(self.detail, Detail::Lesson(_))
+            {
+                row.remark = Some(remark);
+            }
+        }
+        picture
     }
 
     fn column(&self, index: LogIndex) -> Column {
@@ -84,7 +101,6 @@ impl LogSource<'_> {
             Detail::Lesson(variables) => {
                 row.shows_applied = variables.contains(&Variable::LastApplied);
                 row.pins = self.pins_of_lesson(server, variables);
-                row.remark = self.ledger.and_then(|ledger| ledger.remark(server.id));
             }
             Detail::Tour(primer) => reduce_for_tour(&mut row, server, primer),
             Detail::Exam => cluster::conceal_progress(&mut row),
@@ -94,10 +110,6 @@ impl LogSource<'_> {
 
     fn mark(&self, server: &ServerView, cell: &mut Cell) {
         let index = cell.index;
-        if let Some(gone) = self.gone.iter().rfind(|gone| gone.covers(server.id, index)) {
-            cell.deleted = Some(gone.term_at(index).map(Deleted::of_term).unwrap_or_default());
-        }
-
         let (Some(tile), Some(entry)) = (&mut cell.tile, entry_at(server, index)) else { return };
         tile.is_chosen = self.selection == Selection::Entry(LogCell { server: server.id, index });
         tile.news = self.news(server, entry.id);
@@ -174,8 +186,7 @@ mod tests {
     /// Returns the picture of the lab, with the leader selected.
     fn picture(view: &View) -> Picture {
         let selection = Selection::Server(names::leader(view).expect("a leader after a second").id);
-        let scene =
-            LogSource { view, marks: &Marks::default(), detail: &Detail::Lab, gone: &[], ledger: None, selection };
+        let scene = LogSource { view, marks: &Marks::default(), detail: &Detail::Lab, ledger: None, selection };
         scene.picture(&Window { columns: 1..=10, rows: 0..view.servers.len() })
     }
 
@@ -225,14 +236,7 @@ mod tests {
         {
             let detail = Detail::Tour(Primer { introduced: [concept].into_iter().collect(), ..Primer::default() });
             let marks = &Marks::default();
-            let scene = LogSource {
-                view: &view,
-                marks,
-                detail: &detail,
-                gone: &[],
-                ledger: None,
-                selection: Selection::Nothing,
-            };
+            let scene = LogSource { view: &view, marks, detail: &detail, ledger: None, selection: Selection::Nothing };
 
             let rows = scene.picture(&Window { columns: 1..=1, rows: 0..3 }).rows;
             assert_eq!(rows[0].cells[0].tile.as_ref().map(|tile| tile.commitment), Some(expected));

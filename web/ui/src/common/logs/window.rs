@@ -72,6 +72,13 @@ impl Scroll {
         *self = Self { above: self.above, ..Self::default() };
     }
 
+    /// Like [`Scroll::follow`], but a user who reads older entries stays there.
+    pub(crate) fn follow_unless_left(&mut self) {
+        if !self.has_left {
+            self.follow();
+        }
+    }
+
     /// Takes a position that the user has chosen.
     pub(crate) fn move_to(&mut self, hidden: u64) {
         *self = Self { hidden, has_left: hidden < self.extent.overflow(), pinned: None, ..*self };

@@ -34,8 +34,7 @@ pub(crate) fn rings(state: &State) -> Html {
 /// Returns the logs of both clusters.
 pub(crate) fn logs(state: &State) -> Html {
     for_both(state, &|cluster| {
-        let gone = Rc::new(cluster.overwritten());
-        html! { <Log view={Rc::clone(&cluster.run.view)} selection={state.panels.selection} {gone} /> }
+        html! { <Log view={Rc::clone(&cluster.run.view)} selection={state.panels.selection} /> }
     })
 }
 

@@ -105,7 +105,7 @@ fn use_picture(state: &State, attack: &Attack) -> Html {
     let logs = use_memo(state.panel_version, |_| {
         let view = Rc::clone(&state.run.view);
         let ledger = Rc::new(state.run.with_world(|world| Ledger::new(attack, &view, world)));
-        html! { <Log {view} selection={Selection::Nothing} gone={Rc::new(state.overwritten())} ledger={Some(ledger)} /> }
+        html! { <Log {view} selection={Selection::Nothing} ledger={Some(ledger)} /> }
     });
 
     pictures(html! {

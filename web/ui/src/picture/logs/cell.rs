@@ -64,7 +64,12 @@ pub(super) fn Place(props: &Props) -> Html {
 
 /// Draws an entry outside of a table.
 pub(crate) fn single_tile(tile: &Tile) -> Html {
-    entry(tile, None, "Entry", &Primer::default()).into()
+    tile_in(tile, &Primer::default())
+}
+
+/// Like [`single_tile`], for a reader who may not know all concepts.
+pub(super) fn tile_in(tile: &Tile, primer: &Primer) -> Html {
+    entry(tile, None, "Entry", primer).into()
 }
 
 fn content(Props { cell, owner, server, ids, primer, .. }: &Props) -> Option<Html> {
@@ -90,6 +95,7 @@ fn entry(tile: &Tile, button: Option<Button>, place: &str, primer: &Primer) -> V
     class.push((tile.commitment == Commitment::Receipt).then_some("is-receipt"));
     class.push(tile.news.map(|news| match news {
         News::Arrived => "just-arrived",
+        News::Repaired => "just-repaired",
         News::Committed => "just-committed",
     }));
 

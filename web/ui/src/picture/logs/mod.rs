@@ -15,6 +15,7 @@ mod cell;
 mod data;
 mod head;
 mod legend;
+mod repair;
 mod row;
 #[cfg(test)]
 mod tests;

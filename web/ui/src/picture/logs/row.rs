@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use super::button::{Spot, as_button, verdict};
 use super::cell::Place;
+use super::repair;
 use crate::picture::primer::Primer;
 use crate::widgets::{keyed, term};
 
@@ -46,6 +47,7 @@ pub(super) fn Line(LineProps { row, ids, primer, position, skipped }: &LineProps
         row.shows_applied.then_some("shows-applied"),
         row.begins_group.then_some("apart"),
         row.is_aside.then_some("is-aside"),
+        repair::classes(row),
     );
     html! {
         <div {class} {style} role="row" aria-rowindex={(position + 2).to_string()} aria-owns={floating_name}>
@@ -57,6 +59,7 @@ pub(super) fn Line(LineProps { row, ids, primer, position, skipped }: &LineProps
             { keyed(row.pins.iter().copied().map(pin)) }
             // Yew pairs children from the end, so a missing child here would recreate the cells.
             { row.remark.as_ref().map(remark).unwrap_or_default() }
+            { repair::marks(row, primer) }
             { row.data.as_ref().map(flow).unwrap_or_default() }
         </div>
     }
@@ -138,7 +141,7 @@ fn chip(Owner { term, role }: Owner, lit: Option<&'static str>) -> Classes {
 }
 
 /// Returns the distance from the start of a row to the end of this many columns, as CSS.
-fn edge_after(columns: u64) -> String {
+pub(super) fn edge_after(columns: u64) -> String {
     format!("calc(var(--side) + {columns} * var(--column))")
 }
 

@@ -4,12 +4,14 @@
 
 mod fates;
 mod fresh;
+mod repairs;
 
 use std::ops::Range;
 
 use raftarium_sim::core::{EntryId, Membership, Role};
 use raftarium_sim::levels::entry_at;
 use raftarium_sim::notation::{Data, Harm, Remark, cluster};
+use raftarium_sim::story::repair::Repair;
 use raftarium_sim::{EntryView, ServerView, View, World};
 
 pub(crate) use self::fates::{Candidates, Fates};
@@ -30,6 +32,7 @@ pub(crate) struct Marks {
     pub(crate) founders: Option<Membership>,
     /// The data of each server. A recording has none.
     pub(crate) data: Vec<Data>,
+    pub(crate) repairs: Vec<Repair>,
 }
 
 impl Marks {
@@ -47,6 +50,7 @@ impl Marks {
             harm: Harm::of(&state.run.view, &state.run.all_records()),
             founders: founders(state),
             data: data(state),
+            repairs: repairs::shown(state),
         }
     }
 

@@ -78,18 +78,6 @@ fn a_beat_moves_at_once_and_next_begins_the_following_beat() {
 }
 
 #[test]
-fn an_erased_entry_does_not_hide_its_successor_in_a_later_beat() {
-    let splits = include_str!("../../../../../../static/lessons/05-the-network-splits.json");
-    let shows_erased = |beat| {
-        let frames = std::iter::successors(Some(open(splits, beat)), |state| {
-            Some(Rc::clone(state).reduce(PlaybackAction::Frame(200_000).into()))
-        });
-        frames.skip(1).take(30).any(|state| !state.overwritten().is_empty())
-    };
-    assert_eq!([8, 10].map(shows_erased), [true, false]);
-}
-
-#[test]
 fn two_majorities_share_a_server() {
     let names = |ids: &[u64]| ids.iter().map(|id| NodeId(*id)).collect::<Vec<_>>();
     let marks = |state: &State| taught(state).groups().map(|(groups, _)| groups.map(<[NodeId]>::to_vec));

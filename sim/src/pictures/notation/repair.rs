@@ -1,0 +1,174 @@
+//! Marks the repairs of logs in a picture: nextIndex, the compared entries, and the entries that go and come (§5.3).
+//!
+//! It needs only a [`Picture`] and some [`Repair`]s, so it serves a running cluster as well as logs that somebody has
+//! typed. The number of a row must be the number of its server.
+
+use alloc::borrow::ToOwned;
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raftarium_core::{LogIndex, NodeId};
+
+use super::{Cell, Column, News, Picture, Pin, Remark, Row, cluster};
+use crate::story::repair::{Conflict, EntryCheck, Found, Repair, SnapshotStep};
+
+/// The marks of a row whose log a leader repairs.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Repaired {
+    /// The entries that the follower has deleted. The log may already have other entries at their indexes.
+    pub deleted: Vec<Cell>,
+    /// Whether a rejection has just lowered nextIndex.
+    pub has_moved_back: bool,
+    /// Whether the leader's snapshot has just replaced entries.
+    pub has_new_snapshot: bool,
+}
+
+/// A follower has compared its entry with the leader's entry at the same index. Both rows have this mark.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Comparison {
+    /// The index of both entries.
+    pub index: LogIndex,
+    /// The result.
+    pub likeness: Likeness,
+    /// How many rows further down the leader stands, if a line joins the two entries. Only a follower has this number.
+    pub rows_to_leader: Option<isize>,
+}
+
+/// The result of a [`Comparison`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Likeness {
+    /// The entries are equal, so the follower accepts the request.
+    Equal,
+    /// Their terms differ, so the follower rejects the request.
+    Different,
+    /// The follower has no such entry, so it rejects the request.
+    Missing,
+    /// The terms differed in an accepted request. The follower's entry is now the first of [`Repaired::deleted`].
+    Conflict,
+}
+
+impl Picture {
+    /// Adds the marks of these repairs, as far as their rows and columns are in the picture.
+    pub fn mark_repairs(&mut self, repairs: &[Repair]) {
+        // The lines of several followers would cover each other.
+        let has_lines = repairs.iter().filter(|repair| repair.check.is_some()).count() == 1;
+
+        for repair in repairs {
+            let place = |server: NodeId| self.rows.iter().position(|row| row.number as u64 == server.0);
+            let (follower, leader) = (place(repair.follower), place(repair.leader));
+            let distance = follower.zip(leader).map(|(from, to)| to.cast_signed() - from.cast_signed());
+
+            for comparison in comparisons(repair).filter(|it| has_column(&self.columns, it.index)) {
+                if let Some(follower) = follower {
+                    let rows_to_leader = if has_lines { distance } else { None };
+                    self.rows[follower].compared.push(Comparison { rows_to_leader, ..comparison });
+                }
+                if let Some(compared) = leader.map(|leader| &mut self.rows[leader].compared)
+                    && compared.iter().all(|other| other.index != comparison.index)
+                {
+                    compared.push(comparison);
+                }
+            }
+            if let Some(follower) = follower {
+                mark_follower(&mut self.rows[follower], repair, &self.columns);
+            }
+        }
+    }
+}
+
+/// Returns the last index at which a repair marks an entry. It can lie after the end of all logs.
+#[must_use]
+pub fn last_marked(repair: &Repair) -> LogIndex {
+    let deleted = repair.deleted.last().map(|entry| entry.id.index);
+    deleted.max(repair.check.map(|check| check.index)).unwrap_or_default()
+}
+
+fn has_column(columns: &[Column], index: LogIndex) -> bool {
+    columns.iter().any(|column| column.index == index)
+}
+
+fn comparisons(repair: &Repair) -> impl Iterator<Item = Comparison> {
+    let check = repair.check.map(|EntryCheck { index, found }| match found {
+        Found::Equal => (index, Likeness::Equal),
+        Found::Different { .. } => (index, Likeness::Different),
+        Found::Missing => (index, Likeness::Missing),
+    });
+    let conflict = repair.conflict.map(|conflict| (conflict.index, Likeness::Conflict));
+
+    // A later request can check the very entry that has replaced the conflicting one.
+    let check = check.filter(|(index, _)| conflict.is_none_or(|(other, _)| other != *index));
+    check.into_iter().chain(conflict).map(|(index, likeness)| Comparison { index, likeness, rows_to_leader: None })
+}
+
+fn mark_follower(row: &mut Row, repair: &Repair, columns: &[Column]) {
+    let deleted = repair.deleted.iter().filter(|entry| has_column(columns, entry.id.index));
+    row.repair = Some(Repaired {
+        deleted: deleted.map(|entry| Cell::new(entry.id.index, Some(cluster::tile(entry)))).collect(),
+        has_moved_back: repair.pin.is_some_and(|pin| pin.from.is_some()),
+        has_new_snapshot: matches!(repair.snapshot, Some(SnapshotStep::Installed(_))),
+    });
+
+    // The row may have this pin already. Once entries are deleted, the search is over, and they take the pin's place.
+    let has_pin = row.pins.iter().any(|pin| matches!(pin, Pin::Next(_)));
+    if let Some(pin) = repair.pin
+        && !has_pin
+        && repair.deleted.iter().all(|entry| entry.id.index != pin.next)
+    {
+        row.pins.push(Pin::Next(pin.next));
+    }
+
+    for cell in &mut row.cells {
+        if let (Some(tile), Some(arrived)) = (&mut cell.tile, repair.arrived)
+            && (arrived.first..=arrived.last).contains(&cell.index)
+        {
+            tile.news = Some(News::Repaired);
+        }
+    }
+
+    // Empty cells keep the remark clear of the marks after the end of the log.
+    let filled = row.snapshot.map_or(0, |snapshot| snapshot.columns) + row.cells.len();
+    let empty = columns.iter().skip(filled).take_while(|column| column.index <= last_marked(repair));
+    row.cells.extend(empty.map(|column| Cell::new(column.index, None)));
+    if let Some(remark) = remark(repair) {
+        row.remark = Some(remark);
+    }
+}
+
+/// Returns what the follower has done last, and why.
+fn remark(repair: &Repair) -> Option<Remark> {
+    let (text, short) = match (repair.snapshot, repair.conflict, repair.check) {
+        (Some(SnapshotStep::Sending), ..) => {
+            (format!("needs the snapshot of {}", repair.leader), "needs a snapshot".to_owned())
+        }
+        (Some(SnapshotStep::Installed(_)), ..) => {
+            (format!("installed the snapshot of {}", repair.leader), "new snapshot".to_owned())
+        }
+        (None, Some(conflict), _) => {
+            let deed = format!("deleted {}", victims(repair, conflict));
+            (format!("term {} ≠ term {}: {deed}", conflict.follower, conflict.leader), deed)
+        }
+        (None, None, check) => {
+            let EntryCheck { index, found } = check?;
+            let (reason, deed) = match found {
+                Found::Equal if index == LogIndex::ZERO => ("from the start".to_owned(), "accepts"),
+                Found::Equal => (format!("same entry {index}"), "accepts"),
+                Found::Different { leader, follower } => (format!("term {follower} ≠ term {leader}"), "rejects"),
+                Found::Missing => (format!("no entry {index}"), "rejects"),
+            };
+            (format!("{reason}: {deed}"), deed.to_owned())
+        }
+    };
+    Some(Remark { text, abridged: Some(short), is_result: true })
+}
+
+/// Names the deleted entries: `x=2`, `entry 3` or `4 entries`.
+fn victims(repair: &Repair, conflict: Conflict) -> String {
+    match repair.deleted.first() {
+        _ if conflict.last > conflict.index => format!("{} entries", conflict.last.0 - conflict.index.0 + 1),
+        Some(entry) if entry.op.is_some() && !entry.is_bare() => cluster::carried(entry),
+        _ => format!("entry {}", conflict.index),
+    }
+}
