@@ -8,11 +8,11 @@ import { box, eventually, meet } from "./person.mjs";
 
 const visit = await sharedVisit({ viewport: { width: 1280, height: 720 } });
 
-/** Returns the indexes whose columns are wholly visible, between the names and the edge of the logs. */
+/** Returns the indexes whose columns are wholly visible, between the names and the data. */
 function wholeColumns(person) {
   return person.logGrid.evaluate((frame) => {
     const [names, ...columns] = frame.querySelectorAll("[role=columnheader]");
-    const [from, to] = [names.getBoundingClientRect().right, frame.getBoundingClientRect().left + frame.clientWidth];
+    const [from, to] = [names.getBoundingClientRect().right, frame.querySelector(".stores").getBoundingClientRect().left];
     const isWhole = ({ left, right }) => left >= from - 0.5 && right <= to + 0.5;
     const whole = columns.filter((column) => isWhole(column.getBoundingClientRect()));
     return whole.map((column) => column.getAttribute("aria-colindex") - 1);
@@ -92,6 +92,21 @@ test("an arriving entry lights its cell and its name, and leaves older cells alo
   await person.button("Write").click();
   await person.playUntil("x=2 is applied", () => isApplied(3));
   assert.equal(await page.evaluate(() => globalThis.changes), 0);
+});
+
+test("the data beside the logs opens the table of all keys, and the keyboard finds the way back", async (t) => {
+  const { page, person } = await meet(visit, t, "#seed=42&at=1000");
+  const data = person.logGrid.getByRole("button", { name: /^data/ });
+  await person.button("Write").click();
+  await person.playUntil("S5 has applied x=1", async () => /S5:\s+x=1/.test(await data.textContent()));
+
+  await page.keyboard.press("Tab");
+  await data.press("Enter");
+  await page.getByRole("region", { name: "Keys and values" }).getByRole("columnheader", { name: "x", exact: true }).waitFor();
+  await page.locator("#back-to-logs:focus").waitFor();
+  await page.keyboard.press("Enter");
+  await data.waitFor();
+  await page.locator("#tab-logs:focus").waitFor();
 });
 
 test("only a forged entry has the red edge, and the banner tells when the rule broke", async (t) => {

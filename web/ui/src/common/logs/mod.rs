@@ -11,6 +11,8 @@ mod panel;
 pub(crate) mod saved;
 mod scene;
 mod subject;
+#[cfg(test)]
+mod tests;
 mod window;
 
 use std::rc::Rc;
@@ -100,12 +102,6 @@ fn need_for_data(state: &State, staging: &Staging<'_>) -> Need {
     }
 }
 
-/// Returns the data that the lab draws beside the logs.
-#[cfg(test)]
-pub(crate) fn drawn_data(state: &State) -> Vec<raftarium_sim::notation::Data> {
-    marks::data(state)
-}
-
 /// Returns the whole logs as the page draws them. `None` if it draws none.
 #[cfg(test)]
 pub(crate) fn drawn(state: &State) -> Option<raftarium_sim::notation::Picture> {
@@ -113,7 +109,8 @@ pub(crate) fn drawn(state: &State) -> Option<raftarium_sim::notation::Picture> {
     let marks = Marks::with_fates(state, Fates::default());
     let scene = scene::LogSource { view, marks: &marks, detail: &detail, ledger: None, selection: state.selection() };
 
-    let columns = 1..=raftarium_sim::notation::cluster::last_index(view);
+    let marked = marks.repairs.iter().map(|repair| raftarium_sim::notation::last_marked(repair).0);
+    let columns = 1..=marked.fold(raftarium_sim::notation::cluster::last_index(view), u64::max);
     Some(scene.picture(&window::Window { columns, rows: 0..view.servers.len() }))
 }
 

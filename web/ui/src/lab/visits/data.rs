@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use raftarium_sim::core::{Event, Instant, LogIndex, NodeId};
 use raftarium_sim::levels::entry_at;
 use raftarium_sim::notation::Data;
-use raftarium_sim::{Op, Record, RecordId, TraceEvent};
+use raftarium_sim::{Op, Record, RecordId, Retries, TraceEvent};
 
 use crate::common::logs;
 use crate::state::State;
@@ -24,13 +24,20 @@ pub(super) struct Executed {
     applied: BTreeMap<NodeId, Option<LogIndex>>,
     /// The last change of each server's data: its time, and its key unless a snapshot has brought it.
     changed: BTreeMap<NodeId, (Instant, Option<String>)>,
-    /// Whether an entry went into a snapshot within one frame, so that no view has shown its command.
+    /// The commands so far.
+    ops: Vec<Op>,
+    /// Whether the effect of an entry is unknown: it went into a snapshot before a view could show its command, or a
+    /// session may have skipped it as a repeat.
     is_blind: bool,
 }
 
 impl Executed {
     pub(super) fn check(&mut self, state: &State) {
         let view = &state.run.view;
+        if view.records < self.read {
+            *self = Self::default();
+        }
+
         let records = state.run.all_records();
         let first = records.partition_point(|record| record.id < RecordId(self.read));
         for record in records[first..].iter().take_while(|record| record.id.0 < view.records) {
@@ -41,7 +48,8 @@ impl Executed {
             return;
         }
 
-        for (row, server) in logs::drawn_data(state).iter().zip(&view.servers) {
+        for (row, server) in logs::drawn(state).expect("the lab has logs").rows.iter().zip(&view.servers) {
+            let row = row.data.as_ref().expect("each server has data");
             let context = format!("{} at {:?} shows {row:?}", server.id, state.playback.now);
             assert_eq!(row.is_down, !self.applied.contains_key(&server.id), "{context}");
 
@@ -103,7 +111,12 @@ impl Executed {
             let mut copies = state.run.view.servers.iter().filter_map(|server| entry_at(server, index));
             let Some(entry) = copies.find(|entry| entry.committed) else { return self.is_blind = true };
             let mut values = before.clone();
-            entry.op.iter().for_each(|op| execute(op, &mut values));
+            if let Some(op) = &entry.op {
+                execute(op, &mut values);
+                self.is_blind |=
+                    state.run.setup.retries == Retries::Session && self.ops.contains(op) && values != before;
+                self.ops.push(op.clone());
+            }
             self.after.push(values);
         }
 

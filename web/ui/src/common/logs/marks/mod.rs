@@ -68,7 +68,7 @@ impl Marks {
 }
 
 /// Returns the data of each server. In a lesson, a change is news only in its own beat.
-pub(super) fn data(state: &State) -> Vec<Data> {
+fn data(state: &State) -> Vec<Data> {
     let (servers, told) = (&state.run.view.servers, Staging::of(state).beat.map(|beat| beat.from));
     state.run.with_world(|world| servers.iter().filter_map(|server| Data::of(world, server.id, told)).collect())
 }
