@@ -205,7 +205,7 @@ test("the answer in the offered lecture of 0.1.5 is there, and the histories rea
 
 test("the lab keeps the speed and the tab that a visitor of 0.1.4 has chosen", async (t) => {
   const { page, problems } = await openWith(visit, t, sample("data/saved-state/0.1.4.json"), "#seed=7&servers=3&at=900");
-  await page.getByRole("tabpanel", { name: "Data" }).waitFor();
+  await page.getByRole("region", { name: "Keys and values" }).waitFor();
   assert.equal(await page.getByLabel("Speed", { exact: true }).locator(":checked").textContent(), "1/20×");
   assert.deepEqual(problems, []);
 });

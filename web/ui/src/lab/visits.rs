@@ -6,6 +6,7 @@
 //! `RAFTARIUM_SEEDS=17 cargo test -p raftarium-ui visits -- --include-ignored --nocapture` prints the sentences of a visit.
 
 mod data;
+mod frames;
 mod members;
 mod repair;
 mod writes;
@@ -28,10 +29,11 @@ use raftarium_sim::{
 };
 
 use self::data::Executed;
+use self::frames::check_frames;
 use self::members::Members;
 use self::repair::Repairs;
 use self::writes::{Claim, check_traffic, check_warning};
-use crate::common::logs::marks::Marks;
+use crate::common::logs::{self, marks::Marks};
 use crate::facts::names;
 use crate::fixture::after;
 use crate::lab::actions::first;
@@ -198,7 +200,9 @@ impl Cluster {
         }
 
         check_marks(line, state);
-        self.data.check(state);
+        let drawn = logs::drawn(state).expect("the lab has logs");
+        self.data.check(state, &drawn);
+        check_frames(state, &drawn);
         line.meter.iter().for_each(|meter| check_meter(line, meter, view));
         check_meter_of_lab(line, meter, view);
         self.members.follow(view);

@@ -5,10 +5,9 @@ use std::collections::BTreeMap;
 
 use raftarium_sim::core::{Event, Instant, LogIndex, NodeId};
 use raftarium_sim::levels::entry_at;
-use raftarium_sim::notation::Data;
+use raftarium_sim::notation::{Data, Picture};
 use raftarium_sim::{Op, Record, RecordId, Retries, TraceEvent};
 
-use crate::common::logs;
 use crate::state::State;
 
 type Values = BTreeMap<String, String>;
@@ -32,7 +31,7 @@ pub(super) struct Executed {
 }
 
 impl Executed {
-    pub(super) fn check(&mut self, state: &State) {
+    pub(super) fn check(&mut self, state: &State, logs: &Picture) {
         let view = &state.run.view;
         if view.records < self.read {
             *self = Self::default();
@@ -48,7 +47,7 @@ impl Executed {
             return;
         }
 
-        for (row, server) in logs::drawn(state).expect("the lab has logs").rows.iter().zip(&view.servers) {
+        for (row, server) in logs.rows.iter().zip(&view.servers) {
             let row = row.data.as_ref().expect("each server has data");
             let context = format!("{} at {:?} shows {row:?}", server.id, state.playback.now);
             assert_eq!(row.is_down, !self.applied.contains_key(&server.id), "{context}");
