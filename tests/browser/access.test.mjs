@@ -51,6 +51,7 @@ test("Tab reaches everything once, in reading order", async (t) => {
     /^Crash the leader$/,
     /^Split$/,
     /^Heal$/,
+    /^Conditions$/,
     /safety rules hold/,
     /^Play$/,
     /^Speed$/,

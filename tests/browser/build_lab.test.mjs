@@ -56,7 +56,7 @@ test("the header of Build is that of the lab, with the same settings", async (t)
   assert.ok(!(await page.getByLabel("Shortcuts with single letters").isChecked()));
 
   await page.getByLabel("Large type").check();
-  await page.getByRole("link", { name: "Build", exact: true }).click();
+  await page.getByRole("group", { name: "More" }).getByRole("link", { name: "Build" }).click();
   await button("Reference").waitFor();
   await more.click();
   await page.getByLabel("Large type").uncheck();

@@ -20,14 +20,14 @@ const ELECTION = "#seed=42&at=176";
 /** The windows of all places, a phone on its side, and two tablets. */
 const STAGE_WINDOWS = [...WINDOWS, "360×640", "844×340", "1024×690", "1024×768"];
 
-test("the empty lab has at most 19 buttons, links and lists", async (t) => {
+test("the empty lab has at most 20 buttons, links and lists", async (t) => {
   const { page } = await meet(visit, t, "#seed=42&servers=5");
 
   // The ring, the logs and the sentences are the content of the lab, and grow with the run.
   const controls = page.locator("#app :is(button, select, input, a):not(.skip, .log *, .story *)");
   const names = await controls.filter({ visible: true }).allInnerTexts();
 
-  assert.ok(names.includes("Write") && names.length <= 19, names.join(", "));
+  assert.ok(names.includes("Write") && names.length <= 20, names.join(", "));
 });
 
 test("two clicks add a server, take a snapshot, or open the questions", async (t) => {
@@ -121,14 +121,16 @@ test("a long sentence is whole, and neither a sentence nor the meter moves the p
   }
 });
 
-test("on a phone, a card leaves the sentence, the ring and the logs in sight and in their places", async (t) => {
+test("on a phone, a card leaves the sentence, the meter, the ring, the logs and the buttons in sight", async (t) => {
   const { page, person } = await meet(visit, t);
   for (const size of ["375×553", "390×664", "844×340"]) {
     await resize(page, size);
     const ring = await box(person.ring);
 
     await person.select("S2");
-    assert.deepEqual(await hidden(page, { also: [".story .headline", ".inspector .actions > :first-child"] }), [], size);
+    // A phone on its side gives the place of the buttons to the card.
+    const buttons = size === "844×340" ? [] : [".first button"];
+    assert.deepEqual(await hidden(page, { also: [".story .headline", ".meter", FIRST_ACTION, ...buttons] }), [], size);
     assert.deepEqual(await box(person.ring), ring, size);
     await person.selectNothing();
   }
@@ -159,6 +161,33 @@ async function hiddenAction(page) {
   await painted(page);
   return (await hidden(page, { also: [FIRST_ACTION] })).filter((flaw) => flaw.startsWith(FIRST_ACTION));
 }
+
+test("on a phone, a link with a card and its answer opens with the ring and the buttons in sight", async (t) => {
+  const link = "#seed=42&at=1000&select=server-2&why=NotCandidate-server-2";
+  const { page, person } = await meet(visit, t, link, { size: { width: 390, height: 664 } });
+  await person.answer();
+  await painted(page);
+
+  const found = await hidden(page, { also: [".answer h2", ".first button"] });
+  assert.deepEqual(found.filter((flaw) => !/^(the log of|entry )/.test(flaw)), []);
+});
+
+test("on the first visit of a low phone, the buttons cover neither the tabs nor the status", async (t) => {
+  const { page } = await welcomed(t);
+  await resize(page, "360×560");
+  assert.deepEqual(await hidden(page, { also: [".view-tabs .tab", ".rules .drop > .button", ".first button"] }), []);
+});
+
+test("beside a card, the reason for a split vote is whole", async (t) => {
+  const { page, person } = await meet(visit, t);
+  await person.cluster("Cause a split vote", "Faults");
+  await person.reach(1_060);
+  await person.select("S3");
+  await person.stage.getByRole("button", { name: /^Why\? .*split the vote/ }).click();
+
+  const reason = page.getByRole("region", { name: "Reason" });
+  assert.ok(await reason.evaluate((panel) => panel.scrollHeight <= panel.clientHeight));
+});
 
 test("on a phone's first visit, a tapped server stays in its place, and its first action takes the next tap", async (t) => {
   const { page, person } = await welcomed(t);
@@ -258,7 +287,7 @@ test("the diagram of the messages has the whole height of the logs", async (t) =
   assert.ok(diagram.height > 0.85 * logs.height, `${diagram.height} of ${logs.height} px`);
 });
 
-test("a comparison fits a laptop with the story and the four buttons", async (t) => {
+test("a comparison fits a laptop with the story and the first buttons", async (t) => {
   const { page } = await meet(visit, t, "#seed=42&at=1000&with=pre_vote:true");
   await resize(page, "1280×720");
   assert.deepEqual(await hidden(page, { also: SENTENCE_AND_BUTTONS }), []);
@@ -371,4 +400,23 @@ test("the check of the labels notices each kind of flaw", async (t) => {
   });
 
   assert.deepEqual(await illegible(page), ["“Logs” has a type of only 10.0 px", "“Write” is cut off", "“Events” lies on “Messages”"]);
+});
+
+test("each place has the same header, with the product's name and the current place", async (t) => {
+  const { page, person } = await meet(visit, t);
+  const places = page.getByRole("navigation", { name: "Places" });
+  const tour = ["Whiteboard", "Learn", "Lab"];
+
+  for (const place of tour) {
+    await person.goTo(place);
+    await places.getByRole("button", { name: place }).and(page.locator("[aria-current=page]")).waitFor();
+    assert.deepEqual(await places.getByRole("button").allInnerTexts(), ["Learn", "Lab", "Whiteboard", "More"]);
+  }
+
+  await resize(page, "360×560");
+  for (const place of [...tour, "Your cluster"]) {
+    await person.goTo(place);
+    await person.button(`Place: ${place}`).getByText("Raftarium").waitFor();
+    assert.ok((await box(page.getByRole("banner"))).height < 56, place);
+  }
 });

@@ -39,7 +39,7 @@ const PLACES = {
   "an attack": ["#attack=10", "Attack 10 of 10"],
   "an exercise": ["#lesson=16", "Nobody can win"],
   "a scenario": ["#scenario=8&beat=3", "(a) S1 leads term 2."],
-  "Your cluster": ["#your-cluster", "Your cluster"],
+  "Your cluster": ["#your-cluster", "Why was your cluster down?"],
 };
 
 for (const [name, [suffix, words]] of Object.entries(PLACES)) {

@@ -134,7 +134,7 @@ test("on a phone, a run begins with its buttons in sight, and leads back to the 
 
   const { y, height } = await page.getByRole("group", { name: "Steps" }).boundingBox();
   assert.ok(y + height <= 665, `the step bar ends at ${y + height} px`);
-  await person.button("Place: Lab").waitFor();
+  await person.button("Place: Questions").waitFor();
   await (await person.open("More")).getByRole("button", { name: "Questions" }).waitFor();
   await page.keyboard.press("Escape");
 

@@ -45,7 +45,7 @@ test("a teacher makes, changes and presents a lecture, and collects three result
   await person.button("Own question").click();
   await page.getByRole("textbox", { name: /^Logs/ }).fill("S1: 1 2\nS2: 1 2\nS3: 1");
   await ask(person);
-  await person.button("Whiteboard").click();
+  await page.getByRole("main").getByRole("button", { name: "Whiteboard", exact: true }).click();
   await person.button("Figure 7: who can win?").click();
   await person.button("Move part 3 up").click();
   await page.getByRole("spinbutton", { name: "Minutes of part 2" }).fill("10");

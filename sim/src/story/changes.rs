@@ -72,7 +72,7 @@ pub(super) fn subject_link(from: NodeId, to: NodeId, both: bool) -> String {
 }
 
 /// Returns the settings in the last command before `record` for which `settings` finds some.
-fn last<'a, T>(
+pub(super) fn last<'a, T>(
     record: &Record,
     records: &'a [Record],
     settings: impl Fn(&'a Command) -> Option<&'a T>,
@@ -252,7 +252,8 @@ pub(super) fn time(duration: Duration) -> String {
 }
 
 /// Formats a range of durations: `400 ms`, `1 to 1.9 s`, `500 ms to 1 s`.
-fn span(min: Duration, max: Duration) -> String {
+#[must_use]
+pub fn span(min: Duration, max: Duration) -> String {
     let ((low, low_unit), (_, high_unit)) = (parts(min), parts(max));
     match () {
         () if min == max => time(max),
@@ -267,7 +268,8 @@ fn parts(duration: Duration) -> (String, &'static str) {
 }
 
 /// Formats parts per million as a percentage: `10 %`, `33.3 %`.
-pub(super) fn percent(ppm: u32) -> String {
+#[must_use]
+pub fn percent(ppm: u32) -> String {
     // More digits would only matter for small shares.
     let ppm = if ppm < 10_000 { ppm } else { (ppm + 500) / 1_000 * 1_000 };
     format!("{} %", decimal(ppm.into(), 4))

@@ -1,6 +1,8 @@
 //! Describes events in words, for every frontend.
 
 mod changes;
+#[doc(hidden)]
+pub mod conditions;
 mod episodes;
 pub(crate) mod links;
 #[doc(hidden)]

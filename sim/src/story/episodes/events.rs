@@ -14,6 +14,7 @@ use crate::explanations::why::{Asks, Question, Thing};
 use crate::model::command::Command;
 use crate::model::reason::SNAPSHOT_RULE;
 use crate::model::trace::{LossReason, Record, TraceEvent};
+use crate::story::conditions::{meaning, span};
 use crate::story::{is_fault, is_new_server, is_restart, sentence_in};
 use crate::timeline::Timeline;
 
@@ -167,7 +168,15 @@ impl Happening {
             TraceEvent::Node { event: Event::SteppedDown { .. }, .. } => Topic::Deposed,
             _ => Topic::Change,
         };
-        let mut words = Words::new(topic, self.text(timeline)).with_detail(self.detail());
+        let meaning = meaning(&self.record, timeline.records(), timeline.setup());
+        let text = match what {
+            TraceEvent::Commanded(Command::Configure { settings, .. }) if meaning.is_some() && self.repeats > 0 => {
+                let range = span(settings.election_timeout_min, settings.election_timeout_max);
+                format!("The election timeout of {} servers is now {range}.", self.repeats + 1)
+            }
+            _ => self.text(timeline),
+        };
+        let mut words = Words::new(topic, text).with_detail(meaning.map(String::from).or_else(|| self.detail()));
 
         if let Some(decided) = Decided::of(&self.record, timeline) {
             words.add_decision(&decided);
@@ -211,6 +220,11 @@ impl Happening {
                 0 => format!("{server} replaces its old entries with a snapshot."),
                 more => format!("{} servers replace their old entries with snapshots.", more + 1),
             },
+            TraceEvent::Commanded(Command::SetAllLinks { settings })
+                if self.repeats > 0 && *settings == timeline.setup().link =>
+            {
+                "Links without settings of their own work as usual again.".into()
+            }
             TraceEvent::Commanded(Command::Transfer { server, to }) => {
                 format!("{server} begins to hand its leadership over to {to}.")
             }
@@ -227,6 +241,7 @@ impl Happening {
                 Some(format!("Remove {peer}, and add a new server."))
             }
             TraceEvent::Commanded(Command::Compact { .. }) => Some("A snapshot keeps the data that they wrote.".into()),
+            TraceEvent::Commanded(Command::SetAllLinks { .. }) => None,
             _ => (self.repeats > 0).then(|| format!("The same goes for {} more.", self.repeats)),
         }
     }
@@ -279,7 +294,9 @@ fn does_the_same(first: &Command, second: &Command) -> bool {
         (Command::SetDisk { settings: one, .. }, Command::SetDisk { settings: other, .. }) => one == other,
         (Command::MakeMistakes { mistakes: one, .. }, Command::MakeMistakes { mistakes: other, .. }) => one == other,
         (Command::ChangeLocally { change: one, .. }, Command::ChangeLocally { change: other, .. }) => one == other,
-        (Command::Cut { .. }, Command::Cut { .. })
+        // After a change of all links, some links get their own settings back.
+        (Command::SetAllLinks { .. }, Command::SetLink { .. })
+        | (Command::Cut { .. }, Command::Cut { .. })
         | (Command::Heal { .. }, Command::Heal { .. })
         | (Command::Compact { .. }, Command::Compact { .. }) => true,
         _ => false,

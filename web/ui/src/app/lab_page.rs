@@ -14,6 +14,7 @@ use crate::common::pictures::{RingAndLogs, use_ring_and_logs};
 use crate::lab::actions::Repeats;
 use crate::lab::actions::first::{self, FirstButtons};
 use crate::lab::comparison::{self, versus};
+use crate::lab::conditions;
 use crate::lab::requests::Clients;
 use crate::lab::status::{Checked, Status};
 use crate::lab::story::foot::{self, Foot};
@@ -63,6 +64,7 @@ pub(super) fn LabPage(Props { state, calm }: &Props) -> Html {
     let told = use_memo(state.panel_version, |_| story::Props::of(calm));
     let said = use_memo(state.panel_version, |_| foot::said(calm));
     let first = use_memo(state.panel_version, |_| first::Props::of(calm));
+    let readings = use_memo(state.panel_version, |_| shows_conditions(calm).then(|| conditions::readings(calm)));
     let RingAndLogs { ring, logs } = use_ring_and_logs(state, calm);
     let now = state.playback.now.as_micros().to_string();
 
@@ -85,6 +87,9 @@ pub(super) fn LabPage(Props { state, calm }: &Props) -> Html {
                 <div class="doing">
                     if state.run.is_simulated() {
                         <FirstButtons ..first::Props::clone(&first) />
+                    }
+                    if let Some(readings) = &*readings {
+                        { conditions::sliders(readings) }
                     }
                     <Foot notice={state.notice.clone()} said={Option::clone(&said)} />
                     if state.run.other.is_none() && state.run.foreign.is_none() {
@@ -109,8 +114,13 @@ pub(super) fn tickets(state: &State) -> Option<Html> {
     is_shown.then(|| html! { <Tickets view={Rc::clone(&state.run.view)} clients={state.run.setup.clients} /> })
 }
 
+fn shows_conditions(state: &State) -> bool {
+    state.panels.conditions_open && state.run.is_simulated()
+}
+
 fn classes(state: &State) -> Classes {
     let is_reading = state.panels.table.tab() != Table::Logs;
+    let has_card = state.panels.inspects() && state.panels.sheet.is_none() && state.panels.panel.is_none();
     classes!(
         "places",
         "staged",
@@ -118,6 +128,8 @@ fn classes(state: &State) -> Classes {
         state.run.other.is_some().then_some("comparing"),
         state.playback.playing.then_some("playing"),
         state.panels.fills_side().then_some("inspected"),
+        has_card.then_some("carded"),
+        shows_conditions(state).then_some("adjusting"),
         state.run.foreign.is_some().then_some("recorded"),
         state.opening.awaits_build().then_some("awaiting"),
     )

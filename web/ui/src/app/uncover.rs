@@ -20,7 +20,12 @@ pub(super) fn use_uncover(panels: &Panels) {
         let is_open = shown != (None, None, false, false);
 
         // The panel may be drawn a little later than the page.
-        let later = is_open.then(|| Timeout::new(0, || reveal(".inspector:not([hidden])")));
+        let uncover = || {
+            reveal(".inspector:not([hidden])");
+            // An answer can be higher than its room below the ring.
+            reveal(".inspector .answer h2");
+        };
+        let later = is_open.then(|| Timeout::new(0, uncover));
         move || drop(later)
     });
 

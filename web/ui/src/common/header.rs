@@ -47,6 +47,8 @@ pub(crate) enum Tab {
     Learn,
     Lab,
     Whiteboard,
+    /// An answer, or one of its runs.
+    Questions,
     /// The callback returns to the start of this place.
     Yours(Callback<MouseEvent>),
 }
@@ -63,6 +65,7 @@ pub(crate) fn places_with(dispatch: &Dispatch, here: Tab, further: Html) -> Html
         Tab::Learn => (LEARN, to_yours),
         Tab::Lab => (LAB, to_yours),
         Tab::Whiteboard => (WHITEBOARD, to_yours),
+        Tab::Questions => (QUESTIONS, to_yours),
         Tab::Yours(again) => (YOURS, again),
     };
 

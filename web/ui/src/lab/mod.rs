@@ -2,6 +2,7 @@
 
 pub(crate) mod actions;
 pub(crate) mod comparison;
+pub(crate) mod conditions;
 pub(crate) mod data;
 pub(crate) mod events;
 pub(crate) mod margin;

@@ -33,6 +33,8 @@ pub(crate) struct Panels {
     pub(crate) pasted_question: Option<Rc<str>>,
     /// Whether the client form and the list of requests are open.
     pub(crate) requests_open: bool,
+    /// Whether the sliders of the conditions are open.
+    pub(crate) conditions_open: bool,
     pub(crate) table: Table,
     /// Increases whenever the client form should take the focus.
     pub(crate) request_focus: u32,
@@ -143,6 +145,7 @@ pub(crate) enum PanelAction {
     /// Opens a tool, or closes the open one.
     ShowTool(Option<Tool>),
     ShowRequests(bool),
+    ShowConditions(bool),
     ShowTable(Table),
     ShowPalette(bool),
     /// Opens or closes the save dialog.
@@ -177,6 +180,7 @@ impl Panels {
             dialog: None,
             pasted_question: None,
             requests_open: false,
+            conditions_open: false,
             table,
             request_focus: 0,
             ask_as: None,
@@ -192,6 +196,7 @@ impl Panels {
             selection: if self.selection.exists(servers) { self.selection } else { Selection::Nothing },
             panel: self.panel.filter(|panel| *panel == Panel::NewRun),
             requests_open: self.requests_open,
+            conditions_open: self.conditions_open,
             request_focus: self.request_focus,
             ..fresh
         }
@@ -237,6 +242,7 @@ impl Panels {
             None if self.inspects() => PanelAction::Select(Selection::Nothing),
             None if self.tool.is_some() => PanelAction::ShowTool(None),
             None if self.requests_open => PanelAction::ShowRequests(false),
+            None if self.conditions_open => PanelAction::ShowConditions(false),
             None if matches!(self.table, Table::Logs | Table::Tickets) => return None,
             None => PanelAction::ShowTable(Table::Logs),
         };

@@ -27,6 +27,8 @@ impl Focus {
         let role = element.get_attribute("role").unwrap_or_default();
         let kind = element.get_attribute("type").unwrap_or_default();
         match (element.tag_name().to_ascii_uppercase().as_str(), role.as_str(), kind.as_str()) {
+            // A slider with this role keeps its own keys from the page.
+            (_, "slider", _) => Self::Nothing,
             ("INPUT", _, "checkbox") => Self::Button,
             ("INPUT" | "TEXTAREA", _, _) => Self::Text,
             ("SELECT", _, _) => Self::Choice,

@@ -50,7 +50,7 @@ fn Answer(Props { answer, notice }: &Props) -> Html {
     let shown_run = entry.figure.map_or(0, |number| number - 1);
     html! {
         <>
-            <header class="bar answer-header">{ places(&dispatch, Tab::Lab) }{ questions_button(&dispatch) }</header>
+            <header class="bar answer-header">{ places(&dispatch, Tab::Questions) }{ questions_button(&dispatch) }</header>
             <main class="answer-page">
                 <section aria-label="Question and answer">
                     { for notice.iter().map(|notice| html! { <p class="problem" role="alert">{ &notice.text }</p> }) }

@@ -1,4 +1,4 @@
-//! The buttons for the first things that people try: write, crash the leader, split, and heal.
+//! The buttons for the first things that people try: write, crash the leader, split, heal, and change the conditions.
 
 use raftarium_sim::View;
 use yew::prelude::*;
@@ -7,12 +7,13 @@ use crate::facts::aims::{self, Aim};
 use crate::facts::heal;
 use crate::facts::names;
 use crate::lab::actions::verbs::scene::{aimed, with_scene};
-use crate::state::{About, Action, LiveRun, NoticeAction, State, latest, use_dispatch};
+use crate::state::{About, Action, LiveRun, NoticeAction, PanelAction, State, latest, on, use_dispatch};
 
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct Props {
     has_leader: bool,
     needs_healing: bool,
+    shows_conditions: bool,
 }
 
 impl Props {
@@ -22,6 +23,7 @@ impl Props {
         Self {
             has_leader: state.run.clusters().any(has_leader),
             needs_healing: state.run.clusters().any(has_faults) || !state.run.schedule.is_empty(),
+            shows_conditions: state.panels.conditions_open,
         }
     }
 }
@@ -71,6 +73,15 @@ pub(crate) fn FirstButtons(props: &Props) -> Html {
                 onclick={press(heal)}
             >
                 { "Heal" }
+            </button>
+            <button
+                type="button"
+                class="button"
+                title="Change the delay of messages, their loss, and the election timeout"
+                aria-expanded={props.shows_conditions.to_string()}
+                onclick={on(&dispatch, PanelAction::ShowConditions(!props.shows_conditions))}
+            >
+                { "Conditions" }
             </button>
         </div>
     }

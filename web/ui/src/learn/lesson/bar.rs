@@ -31,7 +31,7 @@ pub(crate) fn LessonBar(props: &Props) -> Html {
     let task = if let Learning::Task { task, .. } = &*props.learning { task.lesson() } else { None };
     let story = lesson.filter(|lesson| lesson.course().is_none());
     // The run of an answer is in the same place as the answer's page.
-    let tab = if use_context::<ShownAnswer>().flatten().is_some() { Tab::Lab } else { Tab::Learn };
+    let tab = if use_context::<ShownAnswer>().flatten().is_some() { Tab::Questions } else { Tab::Learn };
     html! {
         <header class={classes!("bar", "lesson", "teaching", story.map(|_| "story"))}>
             { places(&dispatch, tab) }

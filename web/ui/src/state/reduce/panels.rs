@@ -43,6 +43,7 @@ impl State {
             PanelAction::ShowTool(tool) => panels.show_tool(tool),
             PanelAction::ShowRequests(true) => panels.prepare_request(None),
             PanelAction::ShowRequests(false) => panels.requests_open = false,
+            PanelAction::ShowConditions(open) => panels.conditions_open = open,
             PanelAction::ShowTable(table) => panels.table = table,
             PanelAction::ShowPalette(open) => panels.show_dialog(Dialog::Palette, open),
             PanelAction::ShowSaving(open) => panels.show_dialog(Dialog::Saving, open),
