@@ -88,7 +88,7 @@ impl Dare {
             without_holders(&copies, commands)
         } else if commands.len() == 1 {
             let lead = format!("x=1 is saved on {}.", place(&copies, servers, "server"));
-            (Standing::Invited, lead, "Now try to lose it: crash any server, or split the network.".into())
+            (Standing::Invited, lead, "Now try to lose it with a crash or a split.".into())
         } else {
             let attempts = &commands[commands.partition_point(|timed| timed.at < saved)..];
             let faults = attempts.iter().filter(|timed| does_harm(&timed.command, world.setup())).count();

@@ -88,10 +88,7 @@ fn a_visitor_who_only_watches_is_dared_within_15_seconds() {
 
     assert!(time <= Duration::from_secs(15), "{time:?}");
     assert_eq!(commands(&state), [dare::write()]);
-    assert_eq!(
-        said(&state),
-        "x=1 is saved on all five servers. Now try to lose it: crash any server, or split the network."
-    );
+    assert_eq!(said(&state), "x=1 is saved on all five servers. Now try to lose it with a crash or a split.");
     assert!(state.dare_in_headline().is_some() && state.dare_in_line().is_none());
     assert!(heard(&state).ends_with(&said(&state)), "{}", heard(&state));
 }
