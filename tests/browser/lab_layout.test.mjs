@@ -362,7 +362,7 @@ test("a server's card takes a snapshot, and the help defines the words of the pi
 
 /** Returns the flaws of the labels in each view of the lab, one per line. */
 async function flaws(page, person, sizes) {
-  const keys = { logs: [], data: ["m"], messages: ["d"], events: ["e"], card: ["1"], menu: ["a"] };
+  const keys = { logs: [], roles: ["r"], data: ["m"], messages: ["d"], events: ["e"], card: ["1"], menu: ["a"] };
 
   const found = [];
   for (const size of sizes) {
@@ -396,10 +396,10 @@ test("the labels also fit in large type", async (t) => {
 test("the check of the labels notices each kind of flaw", async (t) => {
   const { page } = await meet(visit, t);
   await page.addStyleTag({
-    content: `#tab-logs { font-size: 10px } #tab-events { margin-left: -60px } .first .primary { width: 28px; overflow: hidden }`,
+    content: `#tab-logs { font-size: 10px } #tab-history { margin-left: -60px } .first .primary { width: 28px; overflow: hidden }`,
   });
 
-  assert.deepEqual(await illegible(page), ["“Logs” has a type of only 10.0 px", "“Write” is cut off", "“Events” lies on “Messages”"]);
+  assert.deepEqual(await illegible(page), ["“Logs” has a type of only 10.0 px", "“Write” is cut off", "“History” lies on “Messages”"]);
 });
 
 test("each place has the same header, with the product's name and the current place", async (t) => {

@@ -113,8 +113,13 @@ export class Person {
     await this.chooseInMenu(name, group);
   }
 
-  /** Opens "Logs", "History", "Data", "Messages" or "Events". */
+  /** Opens "Logs", "Roles", "Clients", "Messages" or "History". "Events" opens all events of the history. */
   async showTab(name) {
+    if (name === "Events") {
+      await this.showTab("History");
+      await this.button("All events").click();
+      return this.events.waitFor();
+    }
     await this.page.getByRole("tab", { name, exact: true }).click();
     await this.page.getByRole("tabpanel", { name, exact: true }).waitFor();
   }

@@ -70,6 +70,7 @@ export const SCREENS = {
   nine: ["#seed=42&servers=9&at=1000", work],
   many: ["#seed=42&servers=51&at=1000", work],
   // Views.
+  roles: [RUN, (person) => person.shortcut("r")],
   events: [RUN, (person) => person.shortcut("e")],
   "space-time": [RUN, async (person) => {
     await person.seek(500);

@@ -4,6 +4,7 @@
 //! same picture without deciding anything. Each panel keeps its labels in a `words.rs`, because a translation must come
 //! before the layout.
 
+pub mod roles;
 mod shape;
 
 pub use shape::{Anchor, Bounds, Drawing, Finish, Form, Point, Room, Shape, Subject, Tone, point, text_width};

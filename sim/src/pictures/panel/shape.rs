@@ -21,7 +21,7 @@ pub struct Room {
 /// A panel that is laid out for a [`Room`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Drawing {
-    /// The size of the drawing. It is higher than the room only if its content can't fit, and then it scrolls.
+    /// The size of the drawing. It is larger than the room only if its content can't fit, and then it scrolls.
     pub size: Room,
     /// The shapes. A later shape covers an earlier one.
     pub shapes: Vec<Shape>,

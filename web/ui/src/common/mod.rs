@@ -11,6 +11,7 @@ pub(crate) mod paste;
 pub(crate) mod pictures;
 pub(crate) mod pointing;
 pub(crate) mod questions;
+pub(crate) mod roles;
 pub(crate) mod share;
 pub(crate) mod staging;
 pub(crate) mod tried;

@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
+use crate::common::roles::RolesPanel;
 use crate::state::{State, Table};
 
 /// Returns the panel about the run of `state`. `None` if `table` is no drawn panel.
 pub(crate) fn panel(table: Table, state: &State) -> Option<Html> {
-    let _ = state;
     match table {
-        Table::Roles => None,
+        Table::Roles => Some(html! { <RolesPanel state={state.clone()} /> }),
         Table::Clients => None,
         Table::Logs | Table::History | Table::Data | Table::Messages | Table::Events | Table::Tickets => None,
     }

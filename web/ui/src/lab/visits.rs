@@ -9,6 +9,7 @@ mod data;
 mod frames;
 mod members;
 mod repair;
+mod roles;
 mod writes;
 
 use std::collections::BTreeSet;
@@ -32,6 +33,7 @@ use self::data::Executed;
 use self::frames::check_frames;
 use self::members::Members;
 use self::repair::Repairs;
+use self::roles::Trace;
 use self::writes::{Claim, check_traffic, check_warning};
 use crate::common::logs::{self, marks::Marks};
 use crate::facts::names;
@@ -103,6 +105,7 @@ struct Cluster {
     members: Members,
     repairs: Repairs,
     data: Executed,
+    trace: Trace,
     /// The last claim that a copy has confirmed, and the circumstances in which it did.
     confirmed: Option<(Claim, String)>,
 }
@@ -166,6 +169,9 @@ impl Visit {
             }
             if !Rc::ptr_eq(&before.run.view, &self.state.run.view) {
                 self.show(old);
+            }
+            for (cluster, state) in self.clusters.iter_mut().zip(clusters(&self.state)) {
+                cluster.trace.check(state);
             }
         }
     }

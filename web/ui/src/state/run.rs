@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{EntryId, Instant, NodeId};
 use raftarium_sim::outlook::Prospect;
+use raftarium_sim::panel::roles::Roles;
 use raftarium_sim::story::{Line, Story, sentence_in};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{
@@ -294,6 +295,11 @@ impl LiveRun {
     /// Returns the stored part of the trace. The position of a record in it may differ from its id.
     pub(crate) fn all_records(&self) -> Ref<'_, [Record]> {
         Ref::map(self.timeline.borrow(), Timeline::all_records)
+    }
+
+    /// Returns the roles of the servers at the time `now`, with their recent changes.
+    pub(crate) fn roles(&self, now: Instant) -> Roles {
+        Roles::of(&self.timeline.borrow(), &self.view, now)
     }
 
     /// Returns the servers that break or change a rule on purpose.

@@ -253,6 +253,11 @@ impl<'a> Cluster<'a> {
     }
 }
 
+/// Returns the longest election timeout, from which the speeds are derived.
+pub(crate) fn election_timeout(timeline: &Timeline, view: &View) -> Duration {
+    Timers::of(PacedCluster { view, timeline }).election
+}
+
 /// The current timers of a cluster.
 struct Timers {
     /// The longest election timeout.

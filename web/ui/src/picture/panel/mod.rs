@@ -1,5 +1,8 @@
 //! Draws the shapes of a panel as SVG. The simulator has decided everything, and `panel.css` has the colours.
 
+#[cfg(test)]
+mod tests;
+
 use raftarium_sim::panel::{Anchor, Drawing, Finish, Form, Point, Room, Shape, Subject, Tone};
 use yew::prelude::*;
 
@@ -28,7 +31,7 @@ pub(crate) fn Panel(Props { name, draw, onpress }: &Props) -> Html {
     let node = use_node_ref();
     let room = use_size(node.clone()).map(|size| Room { width: size.width as i32, height: size.height as i32 });
     let drawing = room.map(|room| draw.emit(room));
-    let scrolls = drawing.as_ref().zip(room).is_some_and(|(drawing, room)| drawing.size.height > room.height);
+    let scrolls = drawing.as_ref().zip(room).is_some_and(|(drawing, room)| drawing.size != room);
 
     html! {
         <section ref={node} class="panel drawn" aria-label={*name} tabindex={scrolls.then_some("0")}>

@@ -7,7 +7,7 @@ use raftarium_sim::why::{Question, Thing};
 use raftarium_sim::{PacketId, RecordId, RequestId, Shared};
 use serde_json::Value;
 
-use super::{NOTE_MAX, RunPosition, Viewpoint, note_of};
+use super::{NOTE_MAX, PANELS, RunPosition, Viewpoint, note_of};
 use crate::addresses::{Parameter, escapes};
 use crate::state::address::{number, short};
 
@@ -17,6 +17,7 @@ impl Viewpoint {
         let parameters = [
             ("event", self.event.map(|event| event.to_string())),
             ("side", self.inspects_b.then(|| "b".to_owned())),
+            ("panel", PANELS.iter().find(|(table, _)| Some(*table) == self.panel).map(|(_, name)| (*name).to_owned())),
             ("select", self.selected.map(name)),
             ("why", self.why.and_then(write_question)),
             ("asked", self.asked.map(write_moment)),
@@ -35,6 +36,7 @@ impl Viewpoint {
                 self.inspects_b = value == "b";
                 self.inspects_b
             }
+            "panel" => store(&mut self.panel, PANELS.iter().find(|(_, name)| *name == value).map(|(table, _)| *table)),
             "select" => store(&mut self.selected, read_thing(value)),
             "why" => store(&mut self.why, read_question(value)),
             "asked" => store(&mut self.asked, read_moment(value)),

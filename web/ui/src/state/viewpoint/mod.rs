@@ -15,11 +15,16 @@ use raftarium_sim::why::{Question, Thing};
 use raftarium_sim::{RecordId, Timeline};
 use yew::AttrValue;
 
+use crate::state::Table;
+
 /// The largest number of characters in a note. A longer one would push the cluster off a phone's screen.
 pub(crate) const NOTE_MAX: usize = 500;
 
 /// How far the page looks ahead for a selected message. The sender may have gone back to a time before it was sent.
 const LOOK_AHEAD: Duration = Duration::from_secs(10);
+
+/// The views that a link opens, with their names. They are pictures of the moment, which the sender wants to show.
+const PANELS: [(Table, &str); 2] = [(Table::Roles, "roles"), (Table::Clients, "clients")];
 
 /// An exact position in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +41,8 @@ pub(crate) struct Viewpoint {
     event: Option<u64>,
     /// Whether the inspector shows cluster B of a comparison.
     inspects_b: bool,
+    /// The open panel, if it is one of [`PANELS`].
+    panel: Option<Table>,
     selected: Option<Thing>,
     why: Option<Question>,
     /// The moment of the question, if it is not the displayed one.

@@ -7,7 +7,7 @@ use raftarium_sim::{PacketId, PacketView, Record, RecordId, Timeline, TraceEvent
 use crate::state::address::AHEAD_MAX;
 use crate::state::lab::why::selection;
 use crate::state::panels::{OpenReason, ReasonPlace};
-use crate::state::viewpoint::{LOOK_AHEAD, RunPosition, link, note_of};
+use crate::state::viewpoint::{LOOK_AHEAD, PANELS, RunPosition, link, note_of};
 use crate::state::{About, Selection, Side, State, Table, Told, Viewpoint};
 use crate::widgets::seconds;
 
@@ -33,6 +33,7 @@ impl State {
         Viewpoint {
             event: shown.event,
             inspects_b: self.panels.side == Side::B,
+            panel: PANELS.iter().map(|(table, _)| *table).find(|table| *table == self.panels.table),
             selected: self.selected_thing(),
             why: why.map(|why| why.explanation.question),
             asked: why.map(|why| why.asked).filter(|asked| *asked != shown),
@@ -72,11 +73,12 @@ impl State {
         if viewpoint == Viewpoint::default() {
             return;
         }
-        let Viewpoint { event, inspects_b, selected, why, asked, reason, note, flaw } = viewpoint;
+        let Viewpoint { event, inspects_b, panel, selected, why, asked, reason, note, flaw } = viewpoint;
         let mut flaws = Vec::from_iter(flaw);
         let earlier_notice = self.notice.take();
 
         self.place.set_note(note);
+        self.panels.table = panel.unwrap_or(self.panels.table);
         if inspects_b && self.run.other.is_some() {
             self.panels.side = Side::B;
         }

@@ -254,3 +254,12 @@ fn a_link_has_the_open_reason_of_a_sentence() {
     }
     assert!(open(start(), "#seed=42&at=500&reason=99999").notice.is_some());
 }
+
+#[test]
+fn a_link_opens_the_panel_of_its_sender() {
+    for (table, name) in PANELS {
+        let sender = after(isolated(), [PanelAction::ShowTable(table).into()]);
+        assert!(link(&sender).ends_with(&format!("&panel={name}")));
+        assert_eq!(reader_of(&sender).panels.table, table);
+    }
+}

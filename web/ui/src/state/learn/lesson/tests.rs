@@ -353,3 +353,41 @@ fn in_a_split_brain_each_message_shows_the_write_of_its_sender() {
     }
     assert_eq!(Vec::from_iter(labels), ["x=1", "x=2"]);
 }
+
+const WITH_PANELS: &str = r#"{ "version": 1, "title": "Panels", "group": "course", "steps": [
+    { "say": "One." },
+    { "at": 1, "panel": "roles", "say": "Two.", "do": [{ "time_out": "S1" }] },
+    { "after": 1, "say": "Three.", "ask": { "question": "Why?", "answers": [
+        { "text": "Here", "right": true, "steps": [{ "say": "The same world." }] },
+        { "text": "There", "world": {}, "steps": [{ "say": "Another world." }] }
+    ] } },
+    { "panel": "clients" },
+    { "say": "Four." },
+    { "panel": "logs", "say": "Five." }
+] }"#;
+
+#[test]
+fn a_panel_stays_until_a_step_chooses_another() {
+    use raftarium_sim::scenario::Panel::{Clients, Logs, Roles};
+    let panel = |state: Rc<State>| taught(&state).shown().expect("a beat").panel;
+
+    assert_eq!([0, 1, 2, 3, 4].map(|beat| panel(open(WITH_PANELS, beat))), [Logs, Roles, Roles, Clients, Logs]);
+    assert_eq!([0, 1].map(|answer| panel(after(open(WITH_PANELS, 2), [Turn::Answer(answer)]))), [Roles, Logs]);
+}
+
+#[test]
+fn an_unknown_panel_is_refused_with_its_line() {
+    let error = Scenario::from_json(&WITH_PANELS.replace("roles", "rolls")).expect_err("there is no such panel");
+    assert_eq!((error.line, &*error.reason), (3, "`rolls` is no panel: use `logs`, `roles` or `clients`"));
+}
+
+#[test]
+fn the_roles_give_no_reason_while_a_question_waits() {
+    let room = raftarium_sim::panel::Room { width: 600, height: 400 };
+    let has_reason =
+        |state: &State| format!("{:?}", crate::common::roles::shown(state).draw(room)).contains("times out");
+
+    let asking = open(WITH_PANELS, 2);
+    assert!(!has_reason(&asking));
+    assert!(has_reason(&after(asking, [Turn::Answer(0)])));
+}
