@@ -148,6 +148,9 @@ impl Visit {
         }
         self.show(&before.run.headline.line);
 
+        let has_skipped = self.state.playback.now.since(before.playback.now) > Duration::from_millis(1);
+        self.clusters.iter_mut().for_each(|cluster| cluster.trace.has_skipped |= has_skipped);
+
         for (old, new) in clusters(&before).zip(clusters(&self.state)) {
             check_warning(&old.run.view, new);
         }

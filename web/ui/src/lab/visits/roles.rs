@@ -23,6 +23,8 @@ pub(super) struct Trace {
     /// The changes of each server's role, oldest first.
     changes: BTreeMap<NodeId, Vec<Change>>,
     drawn: Option<Roles>,
+    /// Whether an action has skipped time since the last frame. An order to the operator skips to the next leader.
+    pub(super) has_skipped: bool,
 }
 
 struct Change {
@@ -39,6 +41,11 @@ impl Trace {
         let count = state.run.record_count();
         records[self.read..count].iter().for_each(|record| self.follow(record));
         self.read = count;
+
+        // Nobody has watched the skipped time, so its arrows are not lit for their whole reading time.
+        if std::mem::take(&mut self.has_skipped) {
+            self.changes.values_mut().flatten().for_each(|change| change.lit_ms = READING_MS);
+        }
 
         // Each lit arrow has been taken recently, and for the stated reason.
         let timeout = state.run.setup.raft.election_timeout_max;
