@@ -115,7 +115,7 @@ impl Roles {
         let height_for =
             |inside: Area, radius| layout.heading() + inside.height_for(count(&self.servers), radius) + MARGIN;
         let inside = layout.inside(boxes[0]);
-        let wanted = height_for(inside, layout.radius()).max(8 * size);
+        let wanted = (height_for(inside, layout.radius()) + size).max(8 * size);
         let least = height_for(inside, DOT).max(layout.heading() + pitch(NAMED) + MARGIN);
         let height = (room.height - fixed).min(wanted).max(least);
 
