@@ -73,7 +73,7 @@ fn fallen(cell: &Cell, sign: Option<&'static str>, primer: &Primer) -> Option<Ht
     Some(html! {
         <div key={format!("{} {}", cell.index, tile.term)} class="fallen" style={place(cell.index)}>
             <div class="falling">{ tile_in(tile, primer) }</div>
-            <span class={term::class(tile.term)} translate="no">{ sign }<del>{ words }</del></span>
+            <span class={term::class(tile.term)} translate="no">{ sign }<del data-term={(!tile.command.is_empty()).then(|| tile.term.to_string())}>{ words }</del></span>
         </div>
     })
 }
