@@ -190,7 +190,7 @@ fn a_follower_catches_up_only_if_it_has_missed_entries() {
         }
         watched.act(come_back, 1_000);
 
-        let news = Vec::from_iter(watched.lines(Topic::Change)[4..].iter().map(|line| &line.text));
+        let news = Vec::from_iter(watched.lines(Topic::Change)[4..].iter().map(|line| line.lead()));
         assert_eq!(news, ["S4 catches up, and gets 3 missed entries from the leader."]);
     }
 }

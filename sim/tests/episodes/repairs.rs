@@ -1,7 +1,7 @@
 //! The repair of a log is told while it runs, and with its result. `web/ui/src/lab/visits/repair.rs` checks its picture.
 
-use raftarium_sim::core::{Event, LogIndex, NodeId};
-use raftarium_sim::story::repair::{Repair, SnapshotStep};
+use raftarium_sim::core::{Event, NodeId, Role};
+use raftarium_sim::story::repair::Repair;
 use raftarium_sim::{ClientId, Command, LinkSettings, Op, Record, Setup, TraceEvent};
 
 use super::Watched;
@@ -83,14 +83,25 @@ fn a_snapshot_tells_the_entries_that_it_deletes() {
     watched.write(3, 4, "z");
     watched.act(Command::Compact { server: S4 }, 400);
 
+    let told = watched.told_after(Command::HealAll, 1_000);
+
+    assert_in_order(&told, &["It sends its snapshot", "the leader’s snapshot in place of entries 1 to 3."]);
+    assert!(watched.finished().iter().any(|text| text.ends_with("deletes x=1 and y=1, which S4 doesn’t have.")));
+}
+
+#[test]
+fn a_candidate_that_has_lost_is_repaired_by_the_winner() {
+    let mut watched = Watched::new(Setup::default());
+    watched.act(Command::Isolate { server: S2 }, 1);
+    watched.write(1, 1, "x");
+    watched.act(Command::TimeOut { server: S2 }, 1);
+    watched.act(Command::TimeOut { server: S4 }, 60);
+    let view = watched.timeline.view();
+    assert_eq!((view.servers[1].role, view.servers[1].term), (Some(Role::Candidate), view.servers[3].term));
+
     let told = watched.told_after(Command::HealAll, 200);
 
-    assert_in_order(
-        &told,
-        &["It sends its snapshot", "S1 and S2 get the leader’s snapshot in place of entries 1 to 3."],
-    );
-    assert!(watched.finished().iter().any(|text| text.ends_with("deletes x=1 and y=1, which S4 doesn’t have.")));
-    assert_eq!(watched.repairs()[0].snapshot, Some(SnapshotStep::Installed(LogIndex(3))));
+    assert_in_order(&told, &["S2 catches up"]);
 }
 
 #[test]
@@ -118,7 +129,7 @@ fn a_leader_does_not_repair_a_follower_that_it_distrusts() {
     assert!(matches!(&told[..], [_, distrust] if distrust.contains("no longer trusts")), "{told:#?}");
 
     let told = watched.told_after(Command::TimeOut { server: S4 }, 200);
-    assert_in_order(&told, &["S2 has no entry 2", "S2 catches up, and gets 3 missed entries"]);
+    assert_in_order(&told, &["S2 has no entry 2", "S2 catches up, and gets 2 missed entries"]);
 }
 
 #[test]

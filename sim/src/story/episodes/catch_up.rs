@@ -173,7 +173,8 @@ fn result(all: &[&Tracked]) -> Words {
     } else {
         let arrived = first.arrived.filter(|_| are_alike(&|it| it.arrived == first.arrived));
         let missed = arrived.map_or("the missed entries".into(), |it| {
-            count(it.last.0 - it.first.0 + 1, "missed entry", "missed entries")
+            let last = told[0].missed.unwrap_or(it.last).clamp(it.first, it.last);
+            count(last.0 - it.first.0 + 1, "missed entry", "missed entries")
         });
         if let Some(shared) =
             arrived.map(|it| it.first.prev()).filter(|it| *it > LogIndex::ZERO && told[0].rejections > 0)

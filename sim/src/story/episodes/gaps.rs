@@ -6,7 +6,7 @@
 
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Event, LogIndex, NodeId, Term};
+use raftarium_core::{EntryId, Event, LogIndex, NodeId, StepDownReason, Term};
 
 use super::servers::{Servers, position};
 use crate::model::command::Command;
@@ -84,7 +84,11 @@ impl Gaps {
     fn read_event(&mut self, server: NodeId, event: &Event, since: RecordId, servers: &Servers) {
         match *event {
             Event::TermAdvanced { to: term, .. } | Event::ElectionStarted { term, .. } => self.peer(server).term = term,
-            Event::LeaderFound { leader, .. } => self.peer(server).follows = Some(leader),
+            Event::LeaderFound { leader, .. }
+            | Event::SteppedDown { reason: StepDownReason::LeaderFound { leader }, .. } => {
+                let peer = self.peer(server);
+                (peer.follows, peer.links) = (Some(leader), None);
+            }
             Event::Appended { last, .. } | Event::SnapshotInstalled { last, keep_suffix: false } => {
                 self.peer(server).last_term = Some(last.term);
             }

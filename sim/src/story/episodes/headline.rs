@@ -364,6 +364,14 @@ impl<'a> HeadlineWriter<'a> {
         line.with_detail(commits.then(|| "Writes can commit again.".into()))
     }
 
+    /// A resumed leader steps down and catches up in the same moment, so one line tells both.
+    fn after_step_down(&self, catch_up: &Line) -> Line {
+        let step_down = self.reader.ended.episodes().rev().find(|(end, line)| {
+            line.at == catch_up.at && matches!(end, EpisodeEnd::Happened(it) if it.effect() == Some(Effect::StepDown))
+        });
+        step_down.map_or(catch_up.clone(), |(_, line)| line.clone().with_detail(Some(catch_up.lead())))
+    }
+
     fn line(&self, choice: Choice<'_>) -> Option<Line> {
         match choice {
             Choice::Running(running) => {
@@ -378,6 +386,9 @@ impl<'a> HeadlineWriter<'a> {
             // The crash of a candidate ends its election, and may be the fault that stops writes.
             Choice::Ended(EpisodeEnd::NotWon(_) | EpisodeEnd::PreVote(_), line) => {
                 Some(self.with_warning(line.clone()))
+            }
+            Choice::Ended(EpisodeEnd::CaughtUp(_), line) if !choice.replaces_entries() => {
+                Some(self.with_warning(self.after_step_down(line)))
             }
             Choice::Repair(line) | Choice::Ended(EpisodeEnd::CaughtUp(_), line) => {
                 Some(self.with_warning(line.clone()))

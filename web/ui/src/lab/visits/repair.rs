@@ -31,8 +31,6 @@ const VISIBLE: Duration = Duration::from_millis(40);
 #[derive(Default)]
 pub(super) struct Repairs {
     copy: Option<Timeline>,
-    /// The version of the run whose commands the copy has.
-    version: u64,
     messages: BTreeMap<PacketId, Message>,
     /// The operation of each entry, by its index and its term.
     ops: BTreeMap<(LogIndex, Term), Option<Op>>,
@@ -144,19 +142,13 @@ impl Repairs {
     /// Plays the copy up to the displayed moment.
     fn follow(&mut self, state: &State) {
         let view = &state.run.view;
-        let old = self.copy.take();
-        let mut copy = match old {
-            Some(copy) if self.version == state.run.version => copy,
+        let run = state.run.shared(None).run;
+        let steps = self.copy.as_ref().map_or(0, |old| old.world().steps());
+        let mut copy = match self.copy.take() {
+            Some(copy) if copy.commands() == run.commands.as_slice() => copy,
             _ => {
-                let mut copy = Timeline::replay(state.run.shared(None).run).expect("the page has played this run");
-                let steps = old.as_ref().map_or(0, |old| old.world().steps());
+                let mut copy = Timeline::replay(run).expect("the page has played this run");
                 while copy.world().steps() < steps && copy.step_forward() {}
-
-                // A tool may have opened another run.
-                if steps > view.step || old.is_some_and(|old| old.hash() != copy.hash()) {
-                    *self = Self { seen: std::mem::take(&mut self.seen), ..Self::default() };
-                    return self.follow(state);
-                }
                 self.copy_logs(&copy.view());
                 copy
             }
@@ -175,7 +167,7 @@ impl Repairs {
             }
         }
         assert_eq!(copy.hash(), view.hash, "the copy is the same run");
-        (self.copy, self.version) = (Some(copy), state.run.version);
+        self.copy = Some(copy);
     }
 
     fn copy_logs(&mut self, view: &View) {

@@ -4,10 +4,14 @@
 //! deletes entries or installs a snapshot. It is done when the follower has the log that its leader had at the beginning.
 //! A crash, a cut or a new term ends it early. The results of repairs that run side by side are told together.
 
+mod follower;
+mod sending;
+
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Event, Instant, LogIndex, NodeId, Term};
+use raftarium_core::{Event, Instant, LogIndex, NodeId, Term};
 
+use self::sending::Sending;
 use super::catch_up::CatchUp;
 use super::gaps::Gaps;
 use super::reach::Reach;
@@ -15,18 +19,12 @@ use super::servers::Servers;
 use super::words::Decided;
 use crate::model::command::Command;
 use crate::model::packet::PacketKind;
-use crate::model::reason::Reason;
-use crate::model::rule::Rule;
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent};
-use crate::story::repair::{Arrived, Conflict, EntryCheck, Found, Pin, Repair, SnapshotStep};
+use crate::story::repair::{EntryCheck, Found, Pin, Repair, SnapshotStep};
 use crate::timeline::Timeline;
-use crate::world::view::EntryView;
 
 /// The marks of a finished repair stay for this many heartbeats. At the speed "Auto", its sentence is read by then.
 const HEARTBEATS_SHOWN: u32 = 6;
-
-/// No picture has room for more deleted entries.
-const DELETED_MAX: usize = 32;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Repairs {
@@ -47,6 +45,8 @@ pub(super) struct Tracked {
     pub(super) term: Term,
     /// The end of the leader's log at the beginning.
     target: LogIndex,
+    /// The last entry that the follower has missed. It gets the later ones like all other followers.
+    pub(super) missed: Option<LogIndex>,
     pub(super) began: RecordId,
     /// The latest record that has changed the follower's part, and its time.
     pub(super) news: RecordId,
@@ -61,37 +61,6 @@ pub(super) struct Tracked {
     pub(super) deletes_uncommitted: bool,
     /// Whether the leader has appended an entry since the repair was done.
     is_past: bool,
-}
-
-/// A message between two servers.
-#[derive(Clone, Copy)]
-struct Sending {
-    record: RecordId,
-    from: NodeId,
-    to: NodeId,
-    kind: PacketKind,
-    term: Term,
-}
-
-impl Sending {
-    fn of(record: &Record) -> Option<Self> {
-        let TraceEvent::Sent { from, to, what, .. } = record.what else { return None };
-        Some(Self { record: record.id, from: from.server()?, to: to.server()?, kind: what.kind, term: what.term? })
-    }
-
-    /// Returns the message whose arrival or loss is `record`.
-    fn before(record: &Record, timeline: &Timeline) -> Option<Self> {
-        Self::of(timeline.record(record.cause?)?)
-    }
-
-    /// Returns the message whose arrival has caused `event`.
-    fn behind(event: &Record, timeline: &Timeline) -> Option<Self> {
-        Self::before(timeline.record(event.cause?)?, timeline)
-    }
-
-    const fn is_request(self) -> bool {
-        matches!(self.kind, PacketKind::Append { .. } | PacketKind::Heartbeat | PacketKind::Snapshot { .. })
-    }
 }
 
 /// A record, and the run in which it is read. The servers have not read it yet.
@@ -244,106 +213,6 @@ impl Repairs {
         Some(())
     }
 
-    fn read_follower(&mut self, follower: NodeId, event: &Event, moment: Moment<'_>) -> Option<()> {
-        let Moment { record, servers, timeline } = moment;
-        let peer = self.gaps.peer(follower);
-        let (leader, term, last_term) = (peer.follows, peer.term, peer.last_term);
-        let is_newest = term >= self.gaps.newest_term;
-
-        let tracked = match *event {
-            Event::SteppedDown { .. } if servers.leads(follower).is_some() => {
-                self.find(follower)?.has_stepped_down = Sending::behind(record, timeline)?.is_request();
-                return None;
-            }
-            Event::AppendRefused { leader, prev, .. } => {
-                let found = match *timeline.reason(record.id)? {
-                    Reason::EntryTerms { leader, own, .. } => Found::Different { leader, follower: own },
-                    _ => Found::Missing,
-                };
-                // Without a gap, the request has only overtaken an earlier one.
-                if self.gaps.link(leader, follower)?.gap.is_some() && self.gaps.can_repair(leader, follower, servers) {
-                    self.begin(leader, follower, term, moment);
-                }
-                let tracked = self.running(leader, follower)?;
-                tracked.check(EntryCheck { index: prev.index, found }, record);
-                tracked
-            }
-            Event::Truncated { first, last, by } => {
-                let own = match timeline.reason(record.id) {
-                    Some(&Reason::EntryTerms { own, .. }) => own,
-                    _ => last.term,
-                };
-                let tracked = self.begin(leader?, follower, term, moment)?;
-                tracked.repair.conflict =
-                    Some(Conflict { index: first, leader: by.term, follower: own, last: last.index });
-                tracked.delete(history(last, first, moment), is_newest, moment);
-                tracked
-            }
-            Event::SnapshotInstalled { last, keep_suffix } => {
-                let own =
-                    last_term.filter(|_| !keep_suffix).map(|term| EntryId::new(servers.last_index(follower), term));
-                let tracked = self.begin(leader?, follower, term, moment)?;
-                (tracked.repair.snapshot, tracked.repair.check) = (Some(SnapshotStep::Installed(last.index)), None);
-                tracked.delete(own.map(|own| leftovers(own, last, moment)).unwrap_or_default(), is_newest, moment);
-                tracked.decided = Decided::of(record, timeline);
-                return self.advance(
-                    follower,
-                    if keep_suffix { servers.last_index(follower) } else { last.index },
-                    record,
-                );
-            }
-            Event::Appended { first, last } if servers.leads(follower).is_none() => {
-                return self.append(leader?, follower, Arrived { first, last: last.index }, moment);
-            }
-            _ => return None,
-        };
-        tracked.decided = Decided::of(record, timeline);
-        Some(())
-    }
-
-    fn append(&mut self, leader: NodeId, follower: NodeId, new: Arrived, moment: Moment<'_>) -> Option<()> {
-        let Moment { record, servers, timeline } = moment;
-
-        // A paused follower finds the missed requests when it is resumed.
-        let gap = self.gaps.link(leader, follower).and_then(|link| link.gap);
-        let fills_gap = gap.is_some_and(|gap| new.first <= gap.index);
-        if fills_gap && self.gaps.lacks(leader, follower, servers) {
-            let term = self.gaps.peer(follower).term;
-            self.begin(leader, follower, term, moment);
-        }
-
-        let count = match Sending::behind(record, timeline) {
-            Some(Sending { kind: PacketKind::Append { entries }, .. }) if !self.batches => Some(u64::from(entries)),
-            _ => None,
-        };
-        let tracked = self.running(leader, follower)?;
-        if !fills_gap && tracked.news == tracked.began && tracked.repair.conflict.is_none() {
-            // An earlier leader's last request has filled the gap.
-            self.remove(follower);
-            return None;
-        }
-
-        let index = count.and_then(|count| new.last.0.checked_sub(count)).map(LogIndex);
-        tracked.repair.check = index.map(|index| EntryCheck { index, found: Found::Equal });
-        let first = tracked.repair.arrived.map_or(new.first, |earlier| earlier.first.min(new.first));
-        tracked.repair.arrived = Some(Arrived { first, ..new });
-        self.advance(follower, new.last, record)
-    }
-
-    /// Notes that the follower has the leader's log up to `last`, which may finish its repair.
-    fn advance(&mut self, follower: NodeId, last: LogIndex, record: &Record) -> Option<()> {
-        let tracked = self.find(follower)?;
-        tracked.note(record);
-        tracked.repair.is_done = last >= tracked.target;
-
-        let done = tracked.repair.is_done.then(|| tracked.clone())?;
-        if let Some(link) = self.gaps.link(done.repair.leader, follower) {
-            link.gap.take_if(|gap| gap.index <= last);
-        }
-        self.keep_result(done);
-        Some(())
-    }
-
     /// Returns the running repair of this follower, or a new one. `None` if a later leader repairs it.
     fn begin(&mut self, leader: NodeId, follower: NodeId, term: Term, moment: Moment<'_>) -> Option<&mut Tracked> {
         let Moment { record, servers, .. } = moment;
@@ -358,6 +227,7 @@ impl Repairs {
                 repair: Repair::new(leader, follower),
                 term,
                 target: if self.gaps.leads(leader, term) { servers.last_index(leader) } else { LogIndex::ZERO },
+                missed: self.gaps.link(leader, follower).and_then(|link| link.gap).map(|gap| gap.index),
                 began: record.id,
                 news: record.id,
                 at: record.at,
@@ -414,32 +284,4 @@ impl Tracked {
             self.note(record);
         }
     }
-
-    /// The newest leader has all committed entries, unless a rule is broken (§5.4).
-    fn delete(&mut self, entries: Vec<EntryView>, is_newest: bool, moment: Moment<'_>) {
-        let mut violations = moment.timeline.world().violations().iter();
-        self.deletes_uncommitted = is_newest && violations.all(|it| it.after >= moment.record.id);
-        self.repair.deleted = entries;
-        self.repair.deleted.truncate(DELETED_MAX);
-    }
-}
-
-/// Returns the entries from `first` on of a log that ends with `last`. The trace has no contents, but the last entry
-/// determines all others (Log Matching). The list is empty if that rule is broken.
-fn history(last: EntryId, first: LogIndex, Moment { record, timeline, .. }: Moment<'_>) -> Vec<EntryView> {
-    let world = timeline.world();
-    if world.violations().iter().any(|it| it.rule == Rule::LogMatching && it.after < record.id) {
-        return Vec::new();
-    }
-    world.entries_until(last, first)
-}
-
-/// Returns the entries of a log that ends with `own` which a snapshot up to `last` doesn't cover.
-fn leftovers(own: EntryId, last: EntryId, moment: Moment<'_>) -> Vec<EntryView> {
-    let covered = history(last, LogIndex(1), moment);
-    let mut entries = history(own, LogIndex(1), moment);
-    let shared = entries.iter().zip(&covered).take_while(|(own, theirs)| own.id == theirs.id).count();
-
-    // Entries that continue the snapshot may be the leader's.
-    entries.split_off(if shared == covered.len() { entries.len() } else { shared })
 }
