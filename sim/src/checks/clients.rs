@@ -23,7 +23,7 @@ const COMMANDS_MAX: usize = 8_192;
 /// The clients' requests and answers, and the entries that applied their session commands.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Clients {
-    history: ClientHistory,
+    pub(super) history: ClientHistory,
     /// The first entry that applied each session command.
     once: BTreeMap<(SessionId, Sequence), EntryId>,
 }

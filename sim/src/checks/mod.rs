@@ -240,6 +240,11 @@ impl Checks {
         self.findings.extend(self.clients.answered(id, server, outcome, origin));
     }
 
+    /// Returns the history of the clients' requests.
+    pub(crate) const fn client_history(&self) -> &linear::ClientHistory {
+        &self.clients.history
+    }
+
     /// Whether a server has committed the entry.
     pub(crate) fn is_committed(&self, id: EntryId) -> bool {
         self.committed.is(id)

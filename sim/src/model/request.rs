@@ -140,6 +140,18 @@ pub struct Request {
     pub status: RequestStatus,
 }
 
+impl Request {
+    /// Returns the result of a request that has succeeded.
+    pub(crate) const fn result(&self) -> Option<&KeyOutput> {
+        match &self.status {
+            RequestStatus::Answered {
+                answer: Answer::Committed { result, .. } | Answer::Read { result, .. }, ..
+            } => Some(result),
+            _ => None,
+        }
+    }
+}
+
 /// The state of a request, as its client knows it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum RequestStatus {

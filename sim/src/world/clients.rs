@@ -9,7 +9,7 @@ use raftarium_core::sorted::SortedSet;
 use raftarium_core::{Instant, Node, NodeId, Term};
 
 use crate::checks::Checks;
-use crate::checks::linear::Origin;
+use crate::checks::linear::{Origin, Span};
 use crate::model::address::{Address, ClientId};
 use crate::model::command::Pace;
 use crate::model::footprint::TEXT;
@@ -19,7 +19,7 @@ use crate::model::log_command::LogCommand;
 use crate::model::op::Op;
 use crate::model::request::{Answer, Request, RequestId, RequestStatus, Retries};
 use crate::model::setup::Setup;
-use crate::model::trace::{RecordId, TraceEvent};
+use crate::model::trace::{RecordId, TraceEvent, TraceHash};
 use crate::world::backlog::{Backlog, QueueStatus, QueuedRequest};
 use crate::world::environment::Environment;
 use crate::world::packet::{Ask, PacketContent};
@@ -33,6 +33,14 @@ const DOUBLINGS_MAX: u32 = 6;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Clients {
     pub(crate) requests: History<Request>,
+    /// The places of each request's call and return. Their times can be equal, but the places tell what came first.
+    pub(crate) spans: History<Span>,
+    /// The number of calls and returns so far.
+    places: u64,
+    /// The hash of the trace at the last change of a request, and at the last answer. They identify these events on
+    /// all branches, so a picture of the requests knows when it is outdated.
+    pub(crate) last_change: TraceHash,
+    pub(crate) last_answer: TraceHash,
     /// The state of each client, starting with C1.
     minds: Vec<Mind>,
     backlog: Backlog,
@@ -87,6 +95,10 @@ impl Clients {
         let (servers, patience) = (setup.servers, setup.request_timeout);
         Self {
             requests: History::default(),
+            spans: History::default(),
+            places: 0,
+            last_change: TraceHash::default(),
+            last_answer: TraceHash::default(),
             minds,
             backlog: Backlog::default(),
             servers,
@@ -101,7 +113,7 @@ impl Clients {
         // Requests that are not shared have strings of their own.
         let waiting: usize = self.minds.iter().map(|mind| mind.waiting.len()).sum();
         let requests = self.requests.copy_bytes() + self.backlog.copy_bytes();
-        2 * requests + waiting * TEXT + self.minds.len() * (size_of::<Mind>() + TEXT)
+        2 * requests + self.spans.copy_bytes() + waiting * TEXT + self.minds.len() * (size_of::<Mind>() + TEXT)
     }
 
     /// Adds a server to the search for the leader.
@@ -214,6 +226,7 @@ impl Clients {
         (client, id): (ClientId, RequestId),
         cause: RecordId,
     ) {
+        self.last_change = environment.recorder.hash;
         let mind = &mut self.minds[position(client)];
         let waited = mind.waiting.remove(&id);
         if waited && mind.list.as_ref().is_some_and(|list| list.pace == Pace::Answered) {
@@ -250,6 +263,8 @@ impl Clients {
 
         // The check of linearizability needs the start of each request.
         checks.asked(id, &op);
+        self.places += 1;
+        self.spans.push(Span { called: self.places, ended: None });
 
         // In a session, each write gets the next number, by which the servers recognize a retry (§8).
         let mind = &mut self.minds[position(client)];
@@ -353,6 +368,7 @@ impl Clients {
             self.request(id).into_iter().for_each(|request| request.status = RequestStatus::Unknown { at });
             checks.answered(id, None, &KeyOutcome::Unknown, None);
             environment.record(Some(cause), TraceEvent::TimedOut { client, request: id });
+            self.last_change = environment.recorder.hash;
         }
 
         // The client takes no queued request, because callers make it give up in order to give it other work.
@@ -439,6 +455,10 @@ impl Clients {
             _ => (KeyOutcome::Never, None),
         };
         checks.answered(id, Some(server), &outcome, origin);
+        if let Some(span) = self.spans.get_mut(id.0 as usize).filter(|_| outcome != KeyOutcome::Unknown) {
+            self.places += 1;
+            span.ended = Some(self.places);
+        }
         let mind = &mut self.minds[position(client)];
         // The client may already have a new session when the answer to a request of the old one arrives.
         if matches!(answer, Answer::SessionEnded { .. }) && mind.session == asked_in {
@@ -448,6 +468,7 @@ impl Clients {
             mind.leader = server;
         }
         let cause = environment.record(Some(cause), TraceEvent::Answered { client, request: id, answer });
+        self.last_answer = environment.recorder.hash;
         self.done(environment, checks, (client, id), cause);
     }
 
@@ -499,6 +520,7 @@ impl Clients {
         };
         let content = PacketContent::Request { request: id, attempt: request.tries, ask };
         environment.send(Address::Client(client), Address::Server(request.server), content, cause);
+        self.last_change = environment.recorder.hash;
     }
 
     fn request(&mut self, id: RequestId) -> Option<&mut Request> {

@@ -13,7 +13,7 @@ use super::log::LogCheck;
 use super::online::KeyCheck;
 use super::search::Witness;
 use super::verdict::Verdict;
-use super::window::Window;
+use super::window::{Kept, Window};
 use crate::model::footprint::TEXT;
 use crate::model::key::{KeyOp, KeyOutcome, KeyOutput};
 use crate::model::request::RequestId;
@@ -110,6 +110,17 @@ impl ClientHistory {
         self.unwatched
     }
 
+    /// Returns the keys for which the check has found a violation.
+    pub(crate) fn violated_keys(&self) -> impl Iterator<Item = &str> {
+        self.keys.iter().filter(|(_, watch)| watch.check.verdict() == Verdict::Violated).map(|(key, _)| key.as_str())
+    }
+
+    /// Returns the check of a key, and its recent history up to the end of that check.
+    pub(super) fn kept(&self, key: &str) -> Option<(&KeyCheck, Kept<'_>)> {
+        let watch = self.keys.get(key)?;
+        Some((&watch.check, watch.window.kept()?))
+    }
+
     /// Sets the initial state. The operations in `done` have taken effect, in this order. The operations in `open` are
     /// in a log but uncommitted, so each of them may still take effect.
     pub fn begins_with<'a>(
@@ -195,7 +206,6 @@ impl ClientHistory {
         let watch = Arc::make_mut(watch);
         if watch.tell(self.place, id, outcome) == Verdict::Violated {
             let witness = watch.window.explain(id, self.place);
-            watch.window = Window::new(None);
             anomalies.push(Anomaly::NoOrder { key, witness });
         }
         anomalies

@@ -87,28 +87,38 @@ pub enum Search {
 
 struct GaveUp;
 
-type Order = Option<(Option<String>, Vec<Placed>)>;
+pub(super) type Order = Option<(Option<String>, Vec<Placed>)>;
 
 /// Searches for an order that explains `ops`, the operations on one key, from any of `starts`.
 #[must_use]
 pub fn search(starts: &[Start], ops: &[HistoryOp]) -> Search {
-    find(starts, ops).unwrap_or(Search::GaveUp)
+    search_within(starts, ops, SEARCH_STEPS_MAX)
 }
 
-fn find(starts: &[Start], ops: &[HistoryOp]) -> Result<Search, GaveUp> {
+/// Works like [`search`], but gives up after `steps_max` steps in the search for one order.
+pub(super) fn search_within(starts: &[Start], ops: &[HistoryOp], steps_max: u32) -> Search {
+    find(starts, ops, steps_max).unwrap_or(Search::GaveUp)
+}
+
+/// Returns an order that explains `ops`, and the value before it. Unlike [`search`], it doesn't look for a culprit.
+pub(super) fn order_within(starts: &[Start], ops: &[HistoryOp], steps_max: u32) -> Order {
+    explain(starts, ops, u64::MAX, None, steps_max).ok().flatten()
+}
+
+fn find(starts: &[Start], ops: &[HistoryOp], steps_max: u32) -> Result<Search, GaveUp> {
     if starts.is_empty() {
         return Err(GaveUp);
     }
     let mut ends: Vec<u64> = ops.iter().filter_map(|op| op.returned.as_ref().map(|&(place, _)| place)).collect();
     ends.sort_unstable();
-    if let Some((start, order)) = explain(starts, ops, u64::MAX, None)? {
+    if let Some((start, order)) = explain(starts, ops, u64::MAX, None, steps_max)? {
         return Ok(Search::Linearizable { start, order });
     }
     // Every earlier part of a linearizable history is linearizable, so a binary search finds the culprit.
     let (mut good, mut bad) = (0, ends.len().saturating_sub(1));
     while good < bad {
         let middle = good.midpoint(bad);
-        match explain(starts, ops, ends[middle], None)? {
+        match explain(starts, ops, ends[middle], None, steps_max)? {
             Some(_) => good = middle + 1,
             None => bad = middle,
         }
@@ -116,7 +126,7 @@ fn find(starts: &[Start], ops: &[HistoryOp]) -> Result<Search, GaveUp> {
     let place = ends.get(bad).copied().ok_or(GaveUp)?;
     let is_culprit = |op: &&HistoryOp| op.returned.as_ref().is_some_and(|&(end, _)| end == place);
     let culprit = ops.iter().find(is_culprit).map_or(RequestId(0), |op| op.id);
-    witness(starts, ops, culprit, place, true).map(Search::Violated)
+    witness(starts, ops, culprit, place, true, steps_max).map(Search::Violated)
 }
 
 /// Returns the explanation for `culprit`, the first operation that no order explains. It returned at `place`.
@@ -126,11 +136,12 @@ fn witness(
     culprit: RequestId,
     place: u64,
     complete: bool,
+    steps_max: u32,
 ) -> Result<Witness, GaveUp> {
     let before = place.saturating_sub(1);
-    let others = match explain(starts, ops, before, Some(culprit))? {
+    let others = match explain(starts, ops, before, Some(culprit), steps_max)? {
         Some(order) => Some(order),
-        None => explain(starts, ops, before, None)?,
+        None => explain(starts, ops, before, None, steps_max)?,
     };
     let (start, order) = others.unwrap_or_default();
     Ok(Witness { culprit, place, start, order, complete })
@@ -142,18 +153,23 @@ pub(super) fn explanation(starts: &[Start], ops: &[HistoryOp], culprit: RequestI
     match search(starts, ops) {
         Search::Violated(witness) => Some(witness),
         Search::Linearizable { .. } => None,
-        Search::GaveUp => witness(starts, ops, culprit, place, false).ok(),
+        Search::GaveUp => witness(starts, ops, culprit, place, false, SEARCH_STEPS_MAX).ok(),
     }
 }
 
 /// Searches for an order that explains the history up to the place `until`, without the operation `left_out`.
-fn explain(starts: &[Start], ops: &[HistoryOp], until: u64, left_out: Option<RequestId>) -> Result<Order, GaveUp> {
-    let mut steps = 0;
+fn explain(
+    starts: &[Start],
+    ops: &[HistoryOp],
+    until: u64,
+    left_out: Option<RequestId>,
+    mut steps_left: u32,
+) -> Result<Order, GaveUp> {
     for start in starts {
         let begun = |op: &&HistoryOp| op.called <= until && Some(op.id) != left_out && !start.done.contains(&op.id);
         let mut known: Vec<&HistoryOp> = ops.iter().filter(begun).collect();
         known.sort_by_key(|op| op.called);
-        if let Some(order) = Attempt::new(start, &known, until).run(&mut steps)? {
+        if let Some(order) = Attempt::new(start, &known, until).run(&mut steps_left)? {
             return Ok(Some((start.value.clone(), order)));
         }
     }
@@ -177,7 +193,7 @@ impl<'a> Attempt<'a> {
         Self { ops, until, value: start.value.clone(), placed, stack: Vec::new(), tried: BTreeSet::new() }
     }
 
-    fn run(mut self, steps: &mut u32) -> Result<Option<Vec<Placed>>, GaveUp> {
+    fn run(mut self, steps_left: &mut u32) -> Result<Option<Vec<Placed>>, GaveUp> {
         let mut from = 0;
         loop {
             // The first return of an operation without a position. Operations that were called after this return must
@@ -186,10 +202,7 @@ impl<'a> Attempt<'a> {
             let Some(first) = left.filter_map(|place| self.end(place)).min() else {
                 return Ok(Some(self.stack.into_iter().map(|(.., placed)| placed).collect()));
             };
-            *steps += 1;
-            if *steps > SEARCH_STEPS_MAX {
-                return Err(GaveUp);
-            }
+            *steps_left = steps_left.checked_sub(1).ok_or(GaveUp)?;
             if self.place_one(from, first) {
                 from = 0;
                 continue;

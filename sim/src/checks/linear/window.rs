@@ -1,4 +1,4 @@
-//! The most recent part of a key's history, kept to explain a violation.
+//! The most recent part of a key's history, kept to explain its answers or a violation.
 
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -34,6 +34,15 @@ struct Part {
     ops: Vec<HistoryOp>,
     /// The number of operations from earlier parts.
     carried: usize,
+}
+
+/// The kept history of a key.
+pub(super) struct Kept<'a> {
+    pub(super) starts: &'a [Start],
+    /// The operations from before the start that could still take effect, followed by all later ones.
+    pub(super) ops: Vec<HistoryOp>,
+    /// The number of operations from before the start.
+    pub(super) carried: usize,
 }
 
 impl Part {
@@ -83,12 +92,18 @@ impl Window {
     /// Explains the violation that the outcome of `culprit` revealed at `place`. Returns `None` if the search is too
     /// large or this part of the history was discarded.
     pub(super) fn explain(&self, culprit: RequestId, place: u64) -> Option<Witness> {
+        let Kept { starts, ops, .. } = self.kept()?;
+        explanation(starts, &ops, culprit, place)
+    }
+
+    /// Returns both parts as one history. `None` if the current part was discarded.
+    pub(super) fn kept(&self) -> Option<Kept<'_>> {
         if self.lost {
             return None;
         }
         let mut ops = self.older.ops.clone();
         ops.extend_from_slice(&self.newer.ops[self.newer.carried..]);
-        explanation(&self.older.starts, &ops, culprit, place)
+        Some(Kept { starts: &self.older.starts, ops, carried: self.older.carried })
     }
 
     /// Begins a new part.

@@ -115,7 +115,7 @@ pub fn short_list(servers: &[NodeId]) -> String {
 #[must_use]
 pub fn short_membership(membership: &Membership) -> String {
     match membership.learners() {
-        _ if membership.is_joint() => "joint".to_owned(),
+        _ if membership.is_joint() => "old+new".to_owned(),
         [] => voters(membership),
         [learner] => format!("{learner} learns"),
         learners => format!("{} learn", short_list(learners)),

@@ -4,6 +4,7 @@
 //! same picture without deciding anything. Each panel keeps its labels in a `words.rs`, because a translation must come
 //! before the layout.
 
+pub mod clients;
 pub mod roles;
 mod shape;
 

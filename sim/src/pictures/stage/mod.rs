@@ -4,6 +4,7 @@
 
 pub mod dare;
 mod headline;
+pub mod joint;
 mod narrator;
 pub mod pace;
 pub mod speech;

@@ -5,7 +5,7 @@
 use alloc::format;
 use alloc::string::String;
 
-use raftarium_core::{NodeId, Role};
+use raftarium_core::{NodeId, Role, Tally};
 
 use super::servers::{Servers, position};
 use crate::model::reason::{Share, quorum_name};
@@ -86,12 +86,21 @@ impl<'a> Reach<'a> {
 
     /// Returns what a leader lacks for a commit, such as `majority` or `quorum with working disks`.
     pub(super) fn lacks_for_commit(self, leader: &'a ServerView) -> Option<String> {
-        self.lacking(leader, &self.for_commit(leader))
+        let counted = self.for_commit(leader);
+
+        // In a joint membership, a leader can reach most servers, and still too few in one of the two lists.
+        let is_enough = |tally: Tally| tally.counted >= tally.needed;
+        let list = match (counted.outgoing.map(is_enough), is_enough(counted.voters)) {
+            (Some(false), true) => " of the old members",
+            (Some(true), false) => " of the new members",
+            _ => "",
+        };
+        self.lacking(leader, &counted, list)
     }
 
     /// Returns what a server lacks for an election.
     pub(super) fn lacks_for_election(self, server: &'a ServerView) -> Option<String> {
-        self.lacking(server, &self.for_election(server))
+        self.lacking(server, &self.for_election(server), "")
     }
 
     /// Returns what a leader lacks for a read without an entry, which needs no disks.
@@ -101,8 +110,8 @@ impl<'a> Reach<'a> {
         (!share.is_enough()).then(|| quorum_name(&share))
     }
 
-    fn lacking(self, server: &'a ServerView, counted: &Share) -> Option<String> {
-        (!counted.is_enough()).then(|| format!("{}{}", quorum_name(counted), self.restriction(server)))
+    fn lacking(self, server: &'a ServerView, counted: &Share, list: &str) -> Option<String> {
+        (!counted.is_enough()).then(|| format!("{}{list}{}", quorum_name(counted), self.restriction(server)))
     }
 
     /// Returns the words after a count that leaves out voters which the server does reach. They are usually empty.

@@ -1,5 +1,6 @@
 //! The parts that several panels use. They know the state, but no panel.
 
+mod clients;
 pub(crate) mod cluster;
 pub(crate) mod glossary;
 pub(crate) mod header;

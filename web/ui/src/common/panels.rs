@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::common::clients::ClientsPanel;
 use crate::common::roles::RolesPanel;
 use crate::state::{State, Table};
 
@@ -9,7 +10,7 @@ use crate::state::{State, Table};
 pub(crate) fn panel(table: Table, state: &State) -> Option<Html> {
     match table {
         Table::Roles => Some(html! { <RolesPanel state={state.clone()} /> }),
-        Table::Clients => None,
+        Table::Clients => Some(html! { <ClientsPanel state={state.clone()} /> }),
         Table::Logs | Table::History | Table::Data | Table::Messages | Table::Events | Table::Tickets => None,
     }
 }

@@ -5,6 +5,7 @@
 //!
 //! `RAFTARIUM_SEEDS=17 cargo test -p raftarium-ui visits -- --include-ignored --nocapture` prints the sentences of a visit.
 
+mod clients;
 mod data;
 mod frames;
 mod members;
@@ -29,6 +30,7 @@ use raftarium_sim::{
     ClientId, Command, DiskSettings, LinkSettings, Op, Pace, PacketClass, ReadBy, Retries, ServerView, Setup, View,
 };
 
+use self::clients::Clients;
 use self::data::Executed;
 use self::frames::check_frames;
 use self::members::Members;
@@ -106,6 +108,7 @@ struct Cluster {
     repairs: Repairs,
     data: Executed,
     trace: Trace,
+    clients: Clients,
     /// The last claim that a copy has confirmed, and the circumstances in which it did.
     confirmed: Option<(Claim, String)>,
 }
@@ -203,6 +206,8 @@ impl Cluster {
         let (line, view) = (&state.run.headline.line, &state.run.view);
         let meter = state.run.headline.meter.as_deref().expect("the lab has a meter");
 
+        self.clients.check(state);
+
         // Once a rule is broken, equal indexes no longer prove equal entries.
         if !view.violations.is_empty() {
             return;
@@ -217,6 +222,7 @@ impl Cluster {
         self.members.follow(view);
         self.members.check(line, meter, view);
         self.repairs.check(state);
+        self.members.check_regions(state);
         check_traffic(line, view);
         self.check_claim(state);
     }

@@ -62,11 +62,20 @@ fn of_beat(state: &State, begins: Instant) -> Option<Meter> {
 /// Adds the followers that have acknowledged the entry after its commit.
 fn with_later_copies(mut meter: Meter, view: &View) -> Meter {
     let leader = view.servers.iter().find(|server| server.id == meter.by && server.term == meter.term);
-    let (Some(leader), Some(entry), [group]) = (leader, meter.entry, &mut meter.groups[..]) else { return meter };
+    let (Some(leader), Some(entry)) = (leader, meter.entry) else { return meter };
 
-    for follower in leader.followers.iter().filter(|follower| follower.matched >= entry.index) {
-        if leader.membership.is_voter(follower.id) && !group.counted.contains(&follower.id) {
-            group.counted.push(follower.id);
+    // The leader may have gone on to other members since the commit, and then its lists are not those of the meter.
+    let mut lists = vec![leader.membership.outgoing(), leader.membership.voters()];
+    lists.retain(|list| !list.is_empty());
+    if !lists.iter().map(|list| list.len()).eq(meter.groups.iter().map(|group| group.voters)) {
+        return meter;
+    }
+
+    for (group, list) in meter.groups.iter_mut().zip(lists) {
+        for follower in leader.followers.iter().filter(|follower| follower.matched >= entry.index) {
+            if list.contains(&follower.id) && !group.counted.contains(&follower.id) {
+                group.counted.push(follower.id);
+            }
         }
     }
     meter

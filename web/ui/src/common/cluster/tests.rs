@@ -11,6 +11,7 @@ use std::time::Duration;
 use raftarium_sim::PacketView;
 use raftarium_sim::core::{Event, Instant, Mistake, NodeId, Role, Term};
 use raftarium_sim::gallery::Lesson;
+use raftarium_sim::stage::joint::{Joint, List};
 use raftarium_sim::stage::traffic::server_at;
 use raftarium_sim::{Address, ClientId, Op, PacketId, PacketKind, Record, TraceEvent};
 
@@ -133,6 +134,7 @@ impl Viewer {
 
         let mut flaws = frame.outdated_labels();
         flaws.extend(crate::picture::ring::tests::misplaced_clients(&frame.scene));
+        flaws.extend(frame.wrong_regions());
         for message in frame.cast.messages.iter() {
             flaws.extend(self.check_message(&frame, message));
         }
@@ -278,6 +280,17 @@ impl Frame<'_> {
             }
         }
         flaws
+    }
+
+    /// Returns a flaw unless the ring has a region for each list of a joint membership, and none otherwise.
+    fn wrong_regions(&self) -> Option<String> {
+        let view = &self.state.run.view;
+        let is_wrong = |list: &List| {
+            let region = self.cast.regions.iter().find_map(|region| region.members_of(*list));
+            let drawn = region.map(|places| Vec::from_iter(places.iter().map(|at| view.servers[*at].id)));
+            drawn != Joint::of(view).map(|joint| joint.members(*list).to_vec())
+        };
+        List::BOTH.into_iter().find(is_wrong).map(|list| format!("the region of the {} is wrong", list.name()))
     }
 
     /// Returns a flaw if a server confirms a write while the picture shows fewer copies than its rule needs.

@@ -5,13 +5,15 @@
 
 use std::collections::BTreeSet;
 
-use raftarium_sim::core::{LogIndex, Membership, NodeId, Role};
+use raftarium_sim::core::{Event, LogIndex, Membership, NodeId, Role};
+use raftarium_sim::stage::joint::{Joint, List};
 use raftarium_sim::story::{Counts, Line, Meter, Topic};
-use raftarium_sim::{DiskSettings, PacketClass, ServerView, View};
+use raftarium_sim::{DiskSettings, PacketClass, ServerView, TraceEvent, View};
 
 use crate::picture::ring::disc::{Besides, discs};
+use crate::state::State;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Members {
     /// The index of the last committed change. The test remembers it, because a snapshot discards the entry.
     index: LogIndex,
@@ -34,6 +36,34 @@ impl Members {
             }
         }
         self.lists.extend(changes.filter(|(entry, _)| entry.id.index > self.index).map(|(_, list)| list.clone()));
+    }
+
+    /// Checks the regions of a joint membership. They have the lists that the leader of the highest term has last reported
+    /// in the trace. Without such a leader, they have the lists of an entry that counts.
+    pub(super) fn check_regions(&self, state: &State) {
+        let (view, joint) = (&state.run.view, Joint::of(&state.run.view));
+        let shows = |list: &Membership| match &joint {
+            Some(joint) => joint.members(List::Old) == list.outgoing() && joint.members(List::New) == list.voters(),
+            None => !list.is_joint(),
+        };
+        assert!(self.lists.iter().any(shows), "{joint:?}, but the members are {:?}", self.lists);
+
+        let is_newest = |it: &&ServerView| view.servers.iter().all(|other| other.term <= it.term);
+        let leader = view.servers.iter().filter(is_newest).find(|it| it.role == Some(Role::Leader));
+        let Some(leader) = leader.filter(|_| self.lists.iter().any(Membership::is_joint)) else { return };
+
+        let (records, count) = (state.run.all_records(), state.run.record_count() as u64);
+        for record in records.iter().rev().skip_while(|record| record.id.0 >= count) {
+            match &record.what {
+                TraceEvent::Started { server, .. } if *server == leader.id => return,
+                TraceEvent::Node { server, event: Event::MembershipChanged { membership, .. } }
+                    if *server == leader.id =>
+                {
+                    return assert!(shows(membership), "{joint:?}, but {server} has reported {membership:?}");
+                }
+                _ => {}
+            }
+        }
     }
 
     pub(super) fn check(&self, line: &Line, meter: &Meter, view: &View) {

@@ -72,7 +72,7 @@ fn each_configuration_of_a_replacement_looks_different() {
     let joint = old.enter_joint(&changes, Transition::Joint).expect("voters remain");
 
     let steps = [old, members([1, 2, 3], Some(4)), joint, members([1, 2, 4], None)];
-    assert_eq!(steps.each_ref().map(cluster::short_membership), ["S1–S3", "S4 learns", "joint", "S1,2,4"]);
+    assert_eq!(steps.each_ref().map(cluster::short_membership), ["S1–S3", "S4 learns", "old+new", "S1,2,4"]);
 
     let change = |from: usize, to: usize| cluster::change(&steps[from], &steps[to]).unwrap_or_default();
     assert_eq!([change(0, 1), change(1, 2), change(2, 3), change(1, 0)], ["S4 learns", "", "+S4 −S3", "−S4"]);

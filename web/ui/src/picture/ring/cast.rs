@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use raftarium_sim::core::{Role, Timer};
+use raftarium_sim::stage::joint::Joint;
 use raftarium_sim::{ServerView, View};
 
 use crate::facts::selection::Selection;
@@ -39,9 +40,14 @@ impl Cast {
 
         let has_captions = scene.tells_majority && (2..=CAPTIONS_MAX).contains(&cuts.groups.len());
         let mut regions = Region::of_marks(&scene.marked, ring, &primer.words);
+        let joint = Joint::of(&view);
+        regions.extend(joint.iter().flat_map(|joint| Region::of_joint(joint, ring)));
         for side in cuts.groups.iter().filter(|_| cuts.groups.len() > 1) {
             let strength = has_captions.then(|| Strength::of(side, &view, &cuts.reach, &scene.mistaken, &primer.words));
-            regions.push(Region::of_side(side, strength.as_ref(), &primer.words));
+            let region = Region::of_side(side, strength.as_ref(), &primer.words);
+
+            // Four tints would be too many to tell apart, and the line of the partition still shows its sides.
+            regions.push(if joint.is_some() { region.without_tint() } else { region });
         }
 
         let mut messages = speech::messages(&scene.view, &scene.cargo, primer, ring, &cuts.divide);

@@ -21,6 +21,7 @@ pub(crate) mod layout;
 pub(crate) mod link;
 pub(crate) mod machinery;
 pub(crate) mod mark;
+mod members;
 pub(crate) mod messages;
 pub(crate) mod moment;
 pub(crate) mod obstacles;

@@ -1,4 +1,5 @@
-//! Sets of servers as tinted regions with captions: the sides of a partition, or two groups that a reader marks.
+//! Sets of servers as tinted regions with captions: the sides of a partition, the two lists of a joint membership, or two
+//! groups that a reader marks.
 //!
 //! A side is a thick line through neighbours of the same group. A scattered group has several such patches, because
 //! one patch around all its servers would also cover those of other groups.
@@ -6,10 +7,12 @@
 use std::rc::Rc;
 
 use raftarium_sim::core::{NodeId, Term};
+use raftarium_sim::stage::joint::{Joint, List};
 use yew::prelude::*;
 
 use crate::picture::ring::Cuts;
 use crate::picture::ring::layout::{LINE_HEIGHT, Ring};
+use crate::picture::ring::members::Cover;
 use crate::picture::ring::obstacles::{Area, Obstacles, best};
 use crate::picture::ring::partition::{Group, is_between};
 use crate::picture::ring::route::Route;
@@ -50,6 +53,8 @@ enum Patch {
     Runs(Group),
     /// One patch through all these servers, which may cross another region.
     Whole(Group),
+    /// One of the lists of a joint membership. It covers no other server.
+    Members(List, Group),
 }
 
 impl Region {
@@ -60,6 +65,34 @@ impl Region {
             colour: strength.and_then(Strength::ruling_term).unwrap_or(Term(0)),
             caption: strength.map_or_else(Vec::new, |strength| strength.lines(words)),
             near: side.clone(),
+        }
+    }
+
+    /// Returns only the caption of this region.
+    pub(super) fn without_tint(self) -> Self {
+        Self { patch: Patch::Runs(Group::new()), colour: Term(0), ..self }
+    }
+
+    /// Returns the old members and the new members. Each name stands beside a server that is only in its list, if there is one.
+    pub(super) fn of_joint(joint: &Joint, ring: &Ring) -> [Self; 2] {
+        let id = |at: &usize| ring.plan.numbering.id(*at);
+        List::BOTH.map(|list| {
+            let members = Group::from_iter((0..ring.servers.len()).filter(|at| joint.members(list).contains(&id(at))));
+            let mut near = members.clone();
+            near.retain(|at| !joint.is_in_both(id(at)));
+            if near.is_empty() {
+                near.clone_from(&members);
+            }
+            Self { patch: Patch::Members(list, members), colour: Term(0), caption: vec![list.name().to_owned()], near }
+        })
+    }
+
+    /// Returns the positions of the servers, if the region is this list of a joint membership.
+    #[cfg(test)]
+    pub(crate) fn members_of(&self, wanted: List) -> Option<&Group> {
+        match &self.patch {
+            Patch::Members(list, members) if *list == wanted => Some(members),
+            _ => None,
         }
     }
 
@@ -109,17 +142,25 @@ pub(super) fn Regions(props: &Props) -> Html {
 
     let mut regions = Vec::new();
     for Region { patch, colour, caption: lines, near } in &props.regions {
-        let placed = place_caption(lines, near, &taken, props);
-        taken.0.extend(placed.map(|(_, area)| area));
+        let placed = match patch {
+            Patch::Members(list, members) => place_name(*list, [near, members], &taken, props),
+            _ => place_caption(lines, near, &taken, props).map(|(lines, area)| (lines.to_vec(), area)),
+        };
+        taken.0.extend(placed.as_ref().map(|(_, area)| *area));
 
-        let (path, marked) = match patch {
-            Patch::Runs(group) => (patches(ring, group), None),
-            Patch::Whole(group) => (outline(ring, group), Some("chosen")),
+        let plain = |path| Cover { path, thickness: thickness(ring), spokes: String::new() };
+        let (cover, kind) = match patch {
+            Patch::Runs(group) => (plain(patches(ring, group)), None),
+            Patch::Whole(group) => (plain(outline(ring, group)), Some("chosen")),
+            Patch::Members(list, group) => (Cover::of(ring, *list, group), Some(list.word())),
         };
         regions.push(html! {
-            <g class={classes!("region", marked, term::class(*colour))}>
-                <path class="patch" d={path} stroke-width={px(2.0 * thickness(ring))} />
-                { placed.map(|(lines, area)| caption(lines, area, ring)) }
+            <g class={classes!("region", kind, term::class(*colour))}>
+                <g class="patch">
+                    <path d={cover.path} stroke-width={px(2.0 * cover.thickness)} />
+                    <path d={cover.spokes} stroke-width={px(0.7 * ring.radius)} />
+                </g>
+                { placed.map(|(lines, area)| caption(&lines, area, ring)) }
             </g>
         });
     }
@@ -127,7 +168,7 @@ pub(super) fn Regions(props: &Props) -> Html {
 }
 
 /// Returns the distance from the centre of a server to the edge of its region.
-fn thickness(ring: &Ring) -> f64 {
+pub(super) fn thickness(ring: &Ring) -> f64 {
     ring.radius + ring.arc() + if ring.many { 1.5 } else { 4.0 }
 }
 
@@ -151,7 +192,7 @@ fn patches(ring: &Ring, group: &Group) -> String {
 }
 
 /// Returns the path around all servers of a group.
-fn outline(ring: &Ring, group: &Group) -> String {
+pub(super) fn outline(ring: &Ring, group: &Group) -> String {
     let places = Vec::from_iter(group.iter().map(|at| ring.servers[*at]));
     places.first().map_or_else(String::new, |first| Route::new(*first).through(&places).line(*first).path)
 }
@@ -175,6 +216,15 @@ fn place_caption<'a>(
 ) -> Option<(&'a [String], Area)> {
     let (count, verdict) = lines.split_at(lines.len().saturating_sub(1));
     [lines, verdict, count].into_iter().find_map(|lines| Some((lines, room_for(lines, group, taken, props)?)))
+}
+
+/// Returns the name of a list of members, and its place beside one of the `groups`. With little room, the name takes two
+/// lines, or only its first word.
+fn place_name(list: List, groups: [&Group; 2], taken: &Obstacles, props: &Props) -> Option<(Vec<String>, Area)> {
+    let words = Vec::from_iter(list.name().split(' ').map(str::to_owned));
+    let forms = [vec![list.name().to_owned()], words, vec![list.word().to_owned()]];
+    let beside = |group| forms.iter().find_map(|lines| Some((lines.clone(), room_for(lines, group, taken, props)?)));
+    groups.into_iter().find_map(beside)
 }
 
 /// Returns a free place for the lines of a caption, near the servers of its group and on their side of the partition.

@@ -25,11 +25,12 @@ pub(super) fn MajorityMeter(Props { meter, words }: &Props) -> Html {
     let rows = meter.rows();
     let class = classes!("meter", term::class(meter.term), (rows.len() > 1).then_some("two-rows"));
 
-    let rows = rows.into_iter().map(|(name, group)| {
+    let rows = rows.into_iter().enumerate().map(|(row, (name, group))| {
+        let is_new_list = row == 1 && meter.rival.is_none();
         html! {
             <div class={classes!("voters", is_reached(group).then_some("reached"))}>
                 if let Some(name) = name {
-                    <span class="which">{ name }</span>
+                    <span class={classes!("which", is_new_list.then_some("new"))}>{ name }</span>
                 }
                 { if group.voters <= PLACES_MAX { places(group, words) } else { bar(group, words) } }
             </div>
