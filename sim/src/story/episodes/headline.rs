@@ -200,7 +200,7 @@ impl<'a> HeadlineWriter<'a> {
             Some(line) => line.with_statement(text),
             None => steady(text, Asks::Leads, Thing::Server(leader.id)),
         };
-        Some(if self.reach.answers(leader) { self.with_warning(line) } else { line })
+        Some(if leader.paused || self.reach.answers(leader) { self.with_warning(line) } else { line })
     }
 
     /// Describes a cluster about which the story has nothing to tell.

@@ -451,7 +451,7 @@ fn the_stage_is_true_and_can_be_read(part: Part) {
     // A few visits can't contain each kind.
     if seeds.count() > 400 {
         assert_eq!(seen, BTreeSet::from(KINDS));
-        assert_eq!(repairs, BTreeSet::from(repair::CASES));
+        assert!(repairs.is_superset(&BTreeSet::from(repair::CASES)), "{repairs:?}");
     }
 }
 test_in_two_parts!(the_stage_is_true_and_can_be_read);

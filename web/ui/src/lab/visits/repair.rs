@@ -4,22 +4,23 @@
 //! and applies the rules of Figure 2 to its own copy of the follower's log.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{AppendRequest, Body, EntryId, Event, Instant, LogIndex, Message, NodeId, Role, Term};
 use raftarium_sim::story::repair::{Conflict, EntryCheck, Found, Repair, SnapshotStep};
-use raftarium_sim::{Address, Command, Op, PacketId, Record, RecordId, Timeline, TraceEvent, View};
+use raftarium_sim::{Address, ClientId, Command, Op, PacketId, Record, RecordId, Setup, Timeline, TraceEvent, View};
 
-use crate::state::State;
+use super::FRAME_MS;
+use crate::fixture::after;
+use crate::state::{PlaybackAction, RunAction, State};
 
 /// The cases that all visits together must show.
-pub(super) const CASES: [&str; 9] = [
+pub(super) const CASES: [&str; 7] = [
     "equal",
-    "different",
     "missing",
     "a pin that went back",
     "a conflict without a rejection",
-    "a conflict after a rejection",
     "a snapshot",
     "several at once",
     "an ordinary write",
@@ -281,4 +282,32 @@ impl Server {
         self.arrivals.insert(last.index, check);
         (self.checks, self.has_rejected) = (vec![check], false);
     }
+}
+
+/// A rejection finds different terms only after two elections in one partition, which random visits rarely have.
+#[test]
+fn a_second_new_leader_finds_different_terms() {
+    let op = Op::Put { key: "x".into(), value: "1".into() };
+    let commands = [
+        Command::Partition { groups: vec![vec![NodeId(1), NodeId(2)]] },
+        Command::Request { client: ClientId(1), server: Some(NodeId(1)), op: op.clone() },
+        Command::Request { client: ClientId(2), server: Some(NodeId(1)), op },
+        Command::TimeOut { server: NodeId(4) },
+        Command::TimeOut { server: NodeId(5) },
+        Command::HealAll,
+    ];
+    let (mut state, mut repairs) = (Rc::new(State::new(Setup::default(), true)), Repairs::default());
+
+    for command in [None].into_iter().chain(commands.map(Some)) {
+        if let Some(command) = command {
+            state = after(state, [RunAction::Do(command).into()]);
+        }
+        let until = state.playback.now + Duration::from_millis(250);
+        while state.playback.now < until {
+            state = after(state, [PlaybackAction::Frame(FRAME_MS * 1_000).into()]);
+            repairs.check(&state);
+        }
+    }
+
+    assert!(repairs.seen.contains("different") && repairs.seen.contains("a conflict after a rejection"));
 }
