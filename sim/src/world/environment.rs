@@ -34,6 +34,8 @@ pub(crate) struct Recorder {
     pub(crate) decisions: Vec<Decision>,
     /// The checks that servers have skipped in the current step.
     pub(crate) skips: Vec<Skip>,
+    /// See [`World::stop_checking`](crate::World::stop_checking).
+    pub(crate) is_unchecked: bool,
     fresh: Vec<Record>,
     scratch: Vec<u8>,
 }
@@ -60,7 +62,9 @@ impl Environment {
         recorder.count += 1;
         // Records are large, so this one is hashed in its final place.
         recorder.fresh.push(Record { id, at: self.now, cause, what });
-        if let Some(record) = recorder.fresh.last() {
+        if !recorder.is_unchecked
+            && let Some(record) = recorder.fresh.last()
+        {
             recorder.hash = recorder.hash.with(record, &mut recorder.scratch);
             recorder.tally.see(record);
         }

@@ -151,6 +151,12 @@ impl World {
         self.servers.iter_mut().for_each(|server| server.draw_anew(seed));
     }
 
+    /// Continues without the hash of the trace, and without the checks after each event. The run stays the same, and is
+    /// faster. This suits a copy of which only the clients' answers are read.
+    pub(crate) const fn stop_checking(&mut self) {
+        self.environment.recorder.is_unchecked = true;
+    }
+
     /// Returns the protection of messages between servers.
     #[doc(hidden)]
     #[must_use]
@@ -456,6 +462,10 @@ impl World {
             && let Some(node) = changed
         {
             self.clients.look_at(&mut self.environment, node);
+        }
+
+        if self.environment.recorder.is_unchecked {
+            return;
         }
 
         // The checks see the memory and the disks of all servers, which no real server can.

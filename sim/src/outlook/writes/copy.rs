@@ -103,6 +103,7 @@ impl WorldCopy {
             course: Course::Steady,
         };
 
+        copy.world.stop_checking();
         lost.iter().for_each(|&server| copy.execute(&Command::Crash { server }));
         (1..=original.setup().clients).for_each(|client| copy.execute(&Command::GiveUp { client: ClientId(client) }));
         copy.execute(&Command::SetRetries { client: CLIENT, retries: Retries::Never });
