@@ -13,7 +13,8 @@ use raftarium_sim::panel::clients::{Chart, Reveal, Tracker};
 use raftarium_sim::panel::{Bounds, Drawing, Form, Room, Shape, Tone};
 use raftarium_sim::stage::joint::Joint;
 use raftarium_sim::{
-    Answer, ClientId, Command, KeyOutput, Op, PacketClass, ReadBy, Request, RequestStatus, Retries, Rule, Setup, World,
+    Answer, ClientId, Command, KeyOutput, Op, PacketClass, ReadBy, Record, Request, RequestStatus, Retries, Rule,
+    Setup, TraceEvent, World,
 };
 
 use super::members::Members;
@@ -115,9 +116,11 @@ impl Clients {
     }
 }
 
-/// Whether the answer came after the client had given up. The simulator's check ignores some of these answers.
+/// Whether the client had given up before the answer came. The simulator's check ignores such answers to reads.
 fn is_late(bar: &Bar<'_>, state: &State) -> bool {
-    answered_at(bar.request) >= Some(bar.request.asked + state.run.setup.request_timeout)
+    let gives_up =
+        |record: &Record| matches!(record.what, TraceEvent::TimedOut { request, .. } if request == bar.request.id);
+    state.run.all_records().iter().take(state.run.record_count()).any(gives_up)
 }
 
 fn shape<'a>(drawing: &'a Drawing, key: &str) -> Option<&'a Shape> {
