@@ -8,6 +8,7 @@ mod actions;
 mod attack;
 mod comparison;
 mod course;
+mod dare;
 mod leaving;
 mod lecture;
 mod lesson;

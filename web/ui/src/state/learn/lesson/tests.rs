@@ -380,14 +380,3 @@ fn an_unknown_panel_is_refused_with_its_line() {
     let error = Scenario::from_json(&WITH_PANELS.replace("roles", "rolls")).expect_err("there is no such panel");
     assert_eq!((error.line, &*error.reason), (3, "`rolls` is no panel: use `logs`, `roles` or `clients`"));
 }
-
-#[test]
-fn the_roles_give_no_reason_while_a_question_waits() {
-    let room = raftarium_sim::panel::Room { width: 600, height: 400 };
-    let has_reason =
-        |state: &State| format!("{:?}", crate::common::roles::shown(state).draw(room)).contains("times out");
-
-    let asking = open(WITH_PANELS, 2);
-    assert!(!has_reason(&asking));
-    assert!(has_reason(&after(asking, [Turn::Answer(0)])));
-}

@@ -1,59 +1,16 @@
-//! The dare of a first visit: the client writes x=1 by itself, and the visitor tries to lose it.
-//!
-//! The write is an ordinary command, and the simulator derives the sentences from the run. So the page only remembers
-//! that this run has a dare. That belongs to the [`Lab`](crate::state::Lab) of the run: a link or a new run has none, and
-//! Back, Undo and a reload return to it.
+//! Makes the write of the [dare](crate::state::dare), and keeps the dare's sentences up to date.
 
 #[cfg(test)]
 mod tests;
 
 use std::rc::Rc;
 
-use raftarium_sim::TraceHash;
 use raftarium_sim::stage::dare::{self, Dare, Standing};
-use serde::{Deserialize, Serialize};
 
 use crate::facts::names;
+use crate::state::dare::{Daring, Phase};
 use crate::state::news::{Sentence, Weight};
 use crate::state::{News, Place, State};
-
-/// The page's part in the dare.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum Phase {
-    /// The run has no dare.
-    #[default]
-    Off,
-    /// The client will write when a leader stands, unless the visitor acts first.
-    Waiting,
-    /// The client has written.
-    Written,
-    /// The visitor has ended the dare after the write.
-    Ended,
-}
-
-impl Phase {
-    #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
-    pub(super) fn is_off(&self) -> bool {
-        *self == Self::Off
-    }
-}
-
-/// The dare of a run.
-#[derive(Clone, Default)]
-pub(crate) struct Daring {
-    pub(super) phase: Phase,
-    /// The dare at the displayed moment, once the write is saved.
-    shown: Option<Rc<Dare>>,
-    /// The trace from which `shown` was derived.
-    trace: TraceHash,
-}
-
-impl Daring {
-    pub(super) fn at(phase: Phase) -> Self {
-        Self { phase, ..Self::default() }
-    }
-}
 
 impl State {
     /// Lets the client of this run write when its first leader stands.
@@ -86,7 +43,7 @@ impl State {
     }
 
     /// Whether the run has no command except the write that the page has made by itself.
-    pub(super) fn has_only_dare(&self) -> bool {
+    pub(in crate::state) fn has_only_dare(&self) -> bool {
         matches!(self.dare_phase(), Phase::Written | Phase::Ended)
             && matches!(self.run.timeline.borrow().commands(), [only] if only.command == dare::write())
     }
