@@ -39,7 +39,8 @@ pub struct Attempt {
     world: Rc<World>,
     lost: Vec<NodeId>,
     writes: Writes,
-    is_plain: bool,
+    /// Whether the world has no faults. Finding that out takes a view of the whole cluster, so it is done once.
+    pub(super) is_plain: bool,
     copy: Option<WorldCopy>,
     /// The common result of the finished copies, their number, and their events.
     outcome: Option<Outcome>,

@@ -12,7 +12,7 @@ use raftarium_core::NodeId;
 
 use super::attempt::{Attempt, Outcome};
 use super::margin::{Claim, Margin};
-use super::weakness::{Weakness, causes, is_plain, status, voters, weaknesses};
+use super::weakness::{Weakness, causes, status, voters, weaknesses};
 use crate::model::order::Order;
 use crate::world::World;
 
@@ -54,9 +54,9 @@ impl Search {
         voters.retain(|id| world.servers().iter().any(|it| it.id == *id && it.node().is_some() && !it.paused));
         voters.order_by_key(rank);
 
-        let (tries_all, most) = (voters.len() <= FEW && !is_plain(world), status(world).losses().spare());
         let world = Rc::new(world.clone());
         let attempt = Attempt::without(Rc::clone(&world), Vec::new());
+        let (tries_all, most) = (voters.len() <= FEW && !attempt.is_plain, status(&world).losses().spare());
         let (waiting, needed, missed) = (Vec::new(), Vec::new(), Vec::new());
         Self { world, voters, tries_all, attempt, waiting, tried: Vec::new(), needed, missed, survived: 0, most }
     }
@@ -105,7 +105,7 @@ impl Search {
     /// Returns an untried voter on which writes may depend, if they depend on a tried voter.
     fn next_suspect(&self) -> Option<NodeId> {
         let depends_on_none = self.needed.is_empty() && self.missed.is_empty();
-        if depends_on_none || is_plain(&self.world) {
+        if depends_on_none || self.attempt.is_plain {
             return None;
         }
 
@@ -118,7 +118,7 @@ impl Search {
         self.needed.sort_unstable();
         self.missed.sort_unstable();
         if let Some(&first) = self.needed.first() {
-            let stand_for_all = !self.tries_all && self.most == 0 && is_plain(&self.world);
+            let stand_for_all = !self.tries_all && self.most == 0 && self.attempt.is_plain;
             let are_all = self.needed.len() == self.voters.len() || stand_for_all;
             let claim = if are_all { Claim::Spare(0) } else { Claim::Needs(self.needed.clone()) };
             return Some(self.margin(claim, &[first]));
@@ -155,7 +155,7 @@ impl Search {
         }
 
         let mut sets = Vec::from_iter(voters.windows(size).take(2).map(<[NodeId]>::to_vec));
-        if size == 1 && voters.len() > 2 && !is_plain(&self.world) {
+        if size == 1 && voters.len() > 2 && !self.attempt.is_plain {
             // A weak server can be the only bridge between others.
             sets.extend(voters[2..].iter().rev().take(WEAKEST).map(|&server| vec![server]));
         }
