@@ -206,11 +206,8 @@ impl<'a> Sheet<'a> {
 
     fn draw_bars(&mut self) {
         for row in 0..self.layout.rows.len() {
-            let client = self.layout.rows[row];
-            if row == 0 || self.layout.rows[row - 1] != client {
-                let name = words::client(client, self.names);
-                self.text(format!("client {}", client.0), 0, row, Anchor::Start, name, (Tone::Plain, Finish::Strong));
-            }
+            let name = words::client(self.layout.rows[row], self.names);
+            self.text(format!("client of row {row}"), 0, row, Anchor::Start, name, (Tone::Plain, Finish::Strong));
         }
 
         let (gap, shows_all) = (padding(self.font), self.reveal == Reveal::All);
@@ -260,7 +257,7 @@ impl<'a> Sheet<'a> {
     }
 }
 
-/// Returns the lines of a verdict, which begin below `top`. With large type, the title has a line of its own.
+/// Returns the lines of a verdict, which begin below `top`. With large type or little width, the title has a line of its own.
 fn paragraph(verdict: &Verdict, width: i32, font: i32, top: i32) -> Vec<Shape> {
     let (mut shapes, mut at) = (Vec::new(), point(0, top + font * font / 14));
     let line_height = font * 4 / 3;
@@ -269,7 +266,8 @@ fn paragraph(verdict: &Verdict, width: i32, font: i32, top: i32) -> Vec<Shape> {
         shapes.push(
             Shape::text("verdict".into(), at, Anchor::Start, font, verdict.title.into()).styled(tone, Finish::Strong),
         );
-        at = if font < 14 { point(text_width(verdict.title, font) + 2, at.y) } else { point(0, at.y + line_height) };
+        let end = text_width(verdict.title, font) + 2;
+        at = if font < 14 && end + 4 * font <= width { point(end, at.y) } else { point(0, at.y + line_height) };
     }
 
     let tone = if verdict.is_violation { Tone::Plain } else { Tone::Muted };

@@ -36,8 +36,8 @@ pub(super) fn no_results() -> Verdict {
 }
 
 pub(super) fn linearizable() -> Verdict {
-    let text = "If each request takes effect at its dot, one server gives the same answers.".into();
-    Verdict { title: "Linearizable.", text, is_violation: false }
+    let text = "It is the order of the dots. Such answers are called linearizable.".into();
+    Verdict { title: "One order explains all answers.", text, is_violation: false }
 }
 
 pub(super) fn cant_tell(key: &str) -> Verdict {
@@ -67,9 +67,9 @@ pub(super) fn violation(culprit: &Request, reason: Option<&Reason<'_>>) -> Verdi
             let state = value.as_deref().map_or_else(|| "had no value".into(), |value| format!("was {}", clip(value)));
             format!("The {subject} returned {given}, but {key} {state}, so it had to return {}.", output(right))
         }
-        None => format!("No order of the requests explains why the {subject} returned {given}."),
+        None => format!("The {subject} returned {given}, which fits no order of the requests."),
     };
-    Verdict { title: "Not linearizable.", text, is_violation: true }
+    Verdict { title: "No order explains all answers.", text: text + " This is not linearizable.", is_violation: true }
 }
 
 /// Returns the words at the beginning of a bar.
@@ -100,7 +100,8 @@ pub(super) fn outcome(bar: &Bar, wording: Wording) -> String {
         (Some(KeyOutput::Done | KeyOutput::Swapped(true)), _) => "saved",
         (Some(KeyOutput::Swapped(false)), _) => "not set",
         (Some(result), _) => return format!("→ {}", output(result)),
-        (None, _) if bar.span.ended.is_some() => "failed",
+        (None, _) if bar.span.ended.is_some() && matches!(KeyOp::of(&bar.request.op).1, KeyOp::Get) => "refused",
+        (None, _) if bar.span.ended.is_some() => "not saved",
         (None, RequestStatus::Waiting) => "waiting",
         (None, RequestStatus::Unknown { .. }) => "no answer",
         // A server has refused one copy of the request, but another copy may take effect.

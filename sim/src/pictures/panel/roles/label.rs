@@ -30,9 +30,12 @@ impl Space {
             format!("{} {}", words::names(servers), words::deed(*cause, servers.len()))
         };
 
-        // A label first loses its older reasons, then the names, and then the number of servers.
+        let with_role = |it: &(Cause, Vec<NodeId>)| format!("{}{}", words::former_role(arrow, &it.1), sentence(it));
+
+        // A label first loses the role, then its older reasons, then the names, and then the number of servers.
         let deed = words::deed(*cause, servers.len());
-        let mut labels = vec![Vec::from_iter(causes.iter().take(2).map(sentence))];
+        let latest = || causes.iter().take(2);
+        let mut labels = vec![Vec::from_iter(latest().map(with_role)), Vec::from_iter(latest().map(sentence))];
         for who in [words::names(servers), words::count(servers)] {
             let whole = format!("{who} {deed}");
             labels.extend([vec![whole.clone()], vec![who, deed.clone()], self.wrapped(&whole)]);

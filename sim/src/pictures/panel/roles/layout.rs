@@ -28,6 +28,8 @@ const MARGIN: i32 = 2;
 /// The radii of the smallest disc, and of the smallest disc that has a name.
 const DOT: i32 = 3;
 const NAMED: i32 = 11;
+/// More servers than this are a crowd.
+const FEW: usize = 9;
 /// The smallest type.
 const TYPE_MIN: i32 = 11;
 /// The distance of the arrow of a restart from the left edge.
@@ -245,13 +247,19 @@ impl Layout<'_> {
             Place::Candidate => (Tone::Term(server.term), Finish::Dashed),
             Place::Leader => (Tone::Term(server.term), Finish::Strong),
         };
-        let disc = Shape::disc(server.id.to_string(), at, radius).styled(tone, finish);
+
+        // In a crowd, the outlines would seem to touch.
+        let air = i32::from(self.roles.servers.len() > FEW && radius > 2 * DOT);
+        let disc = Shape::disc(server.id.to_string(), at, radius - air).styled(tone, finish);
         self.discs.push(disc.about(Subject::Server(server.id), String::new()));
 
-        // A small disc has only the number, and a dot has no name.
+        // A small disc has only the number, and a dot has no name. The longest name decides for all discs of a size.
         let size = (radius * 3 / 4).max(TYPE_MIN);
-        let mut names = [server.id.to_string(), server.id.0.to_string()].into_iter();
-        if let Some(name) = names.find(|name| text_width(name, size).max(size + MARGIN) + MARGIN <= 2 * radius) {
+        let last = self.roles.servers.last().map_or(server.id, |last| last.id);
+        let fits =
+            |prefix: &&str| text_width(&format!("{prefix}{}", last.0), size).max(size + MARGIN) + MARGIN <= 2 * radius;
+        if let Some(prefix) = ["S", ""].into_iter().find(fits) {
+            let name = format!("{prefix}{}", server.id.0);
             let finish = if finish == Finish::Strong { Finish::Pale } else { Finish::Strong };
             let text = Shape::text(format!("{}-name", server.id), at, Anchor::Middle, size, name);
             self.discs.push(text.styled(Tone::Plain, finish));
@@ -320,11 +328,13 @@ impl Layout<'_> {
         self.shapes.push(line.styled(tone, finish));
     }
 
+    /// Of the lit arrows, only the newest and the harmful ones are bold.
     fn style(&self, arrow: Arrow) -> (Tone, Finish) {
+        let is_newest = self.roles.moves.first().is_some_and(|newest| newest.arrow == arrow);
         match self.roles.moves.iter().find(|taken| taken.arrow == arrow) {
             None => (Tone::Muted, Finish::Normal),
             Some(taken) if taken.cause.is_harmful() => (Tone::Harm, Finish::Strong),
-            Some(_) => (Tone::Lit, Finish::Strong),
+            Some(_) => (Tone::Lit, if is_newest { Finish::Strong } else { Finish::Normal }),
         }
     }
 

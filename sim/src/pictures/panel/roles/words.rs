@@ -68,6 +68,17 @@ pub(super) fn deed(cause: Cause, servers: usize) -> String {
     format!("{}{rest}", if servers == 1 { one } else { several })
 }
 
+/// Returns the word before the names in a label. The two arrows back to the followers lie close together, so their labels
+/// tell where the servers come from.
+pub(super) const fn former_role(arrow: Arrow, servers: &[NodeId]) -> &'static str {
+    match (arrow, servers.len()) {
+        (Arrow::GiveUp, 1) => "candidate ",
+        (Arrow::GiveUp, 2..=NAMED_MAX) => "candidates ",
+        (Arrow::StepDown, 1) => "leader ",
+        _ => "",
+    }
+}
+
 /// Names a few servers, or counts many.
 pub(super) fn names(servers: &[NodeId]) -> String {
     if servers.len() <= NAMED_MAX { list(servers) } else { count(servers) }

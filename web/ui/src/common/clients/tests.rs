@@ -81,7 +81,7 @@ fn an_empty_history_tells_how_to_get_a_bar() {
 fn a_stale_read_stays_in_sight_with_the_write_that_it_missed() {
     let mut run = Run::new();
     run.with_old_leader().ask(1, Some(1), read(ReadBy::Nothing), 200);
-    run.says("Not linearizable. The read returned 1, but x=7 was saved before it began.");
+    run.says("No order explains all answers. The read returned 1, but x=7 was saved before it began.");
     assert_eq!(run.dots(), [0, 1]);
 
     run.then(Command::HealAll, 500);
@@ -133,7 +133,7 @@ fn a_long_run_shows_its_latest_requests_and_searches_once_for_each_answer() {
     let mut run = Run::new();
     let ops = (0..600).map(|_| add(1)).collect();
     run.then(Command::Requests { client: ClientId(1), server: None, ops, pace: Pace::Answered }, 60_000);
-    run.says("returned 600.").says("Linearizable.");
+    run.says("returned 600.").says("One order explains all answers.");
 
     let mut tracker = Tracker::default();
     let chart = tracker.follow(run.0.world());
@@ -145,7 +145,7 @@ fn a_long_run_shows_its_latest_requests_and_searches_once_for_each_answer() {
 fn a_search_that_gives_up_cant_tell() {
     // Any subset of these increments may have taken effect before the read, and none of them explains its answer.
     let mut run = Run::new();
-    run.with_old_leader().flood((1..=20).map(|by| add(10 * by)).collect(), 100).says("Linearizable.");
+    run.with_old_leader().flood((1..=20).map(|by| add(10 * by)).collect(), 100).says("One order explains all answers.");
     run.ask(2, Some(1), read(ReadBy::Nothing), 100).says("Can’t tell.");
 
     assert_eq!(run.dots(), [0_u32; 0]);

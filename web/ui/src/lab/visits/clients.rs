@@ -89,7 +89,7 @@ impl Clients {
         // The simulator's own check judges the same history without the search.
         let is_violated = view.violations.iter().any(|it| it.rule == Rule::Linearizability);
         let has_no_order = view.violations.iter().any(|it| format!("{it:?}").contains("no order of the requests"));
-        let (says_no, says_yes) = (context.contains("Not linearizable."), context.contains("Linearizable."));
+        let (says_no, says_yes) = (context.contains("No order explains"), context.contains("One order explains"));
         assert_eq!(says_no, bars.iter().any(|bar| bar.is_wrong), "{context}");
         assert!(!(says_yes && has_no_order), "{context}");
         assert!(
@@ -99,7 +99,10 @@ impl Clients {
 
         for bar in &bars {
             let is_open = answered_at(bar.request).is_none();
-            let has_failed = text(find("outcome", bar.request)) == "failed";
+            let has_failed = ["not saved", "refused"].contains(&text(find("outcome", bar.request)));
+            let is_name =
+                |it: &Shape| it.key.starts_with("client") && (bar.bounds.from.y..bar.bounds.to.y).contains(&it.at.y);
+            assert!(drawing.shapes.iter().any(is_name), "a row has no name: {context}");
             assert!(!says_yes || result(bar.request).is_none() || bar.moment.is_some(), "{context}");
             assert!(!has_failed || bar.moment.is_none() && result(bar.request).is_none(), "{context}");
             assert!(!is_open || bar.bounds.to.x + 2 == drawing.size.width, "{context}");

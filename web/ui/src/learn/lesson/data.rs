@@ -6,13 +6,16 @@ use yew::prelude::*;
 use crate::common::variables::{Value, row};
 use crate::facts::request::heard_with_serial_number;
 use crate::facts::variables::Variable;
-use crate::state::State;
-use crate::state::learn::lesson::named_variables;
+use crate::state::learn::lesson::{LessonState, named_variables};
+use crate::state::{State, Table};
 
 /// Returns the table of the displayed beat, if it has one.
 pub(super) fn data(state: &State, view: &View) -> Html {
     let mut variables = named_variables(state);
-    let has_clients = state.place.has_data();
+
+    // The panel "Clients" already has all answers.
+    let panel = state.place.lesson().and_then(LessonState::shown).map(|beat| Table::of_panel(beat.panel));
+    let has_clients = state.place.has_data() && panel != Some(Table::Clients);
 
     // The state machine stands beside each log.
     variables.retain(|variable| *variable != Variable::StateMachine);

@@ -125,6 +125,33 @@ fn a_usual_cluster_has_all_its_names_on_a_phone_without_scrolling() {
     }
 }
 
+#[test]
+fn only_the_newest_arrow_is_bold_and_a_way_back_names_its_role() {
+    let mut roles = roles_of(&fixture::timeline(5));
+    let back = |server, arrow| Move { server: NodeId(server), arrow, cause: Cause::HigherTerm };
+    roles.moves = vec![back(3, Arrow::GiveUp), back(1, Arrow::StepDown)];
+
+    let shapes = roles.draw(Room { width: 370, height: 176 }).shapes;
+    let labels = shapes.iter().filter_map(|shape| match &shape.form {
+        Form::Text { text, .. } if shape.tone == Tone::Lit => Some((text.as_str(), shape.finish)),
+        _ => None,
+    });
+    assert_eq!(
+        Vec::from_iter(labels),
+        [("candidate S3 sees a higher term", Finish::Strong), ("leader S1 sees a higher term", Finish::Normal)]
+    );
+}
+
+#[test]
+fn all_discs_of_a_crowd_are_named_alike() {
+    let roles = roles_of(&fixture::timeline(51));
+    for (width, height) in ROOMS {
+        let shapes = roles.draw(Room { width, height }).shapes;
+        let is_full = |shape: &&Shape| matches!(&shape.form, Form::Text { text, .. } if text.starts_with('S'));
+        assert!([0, 51].contains(&shapes.iter().filter(is_full).count()), "{width} × {height}");
+    }
+}
+
 /// Plays until the first leader stands, and returns the reasons of the lit arrows, newest first.
 fn causes_at_first_win(timeline: &mut Timeline) -> Vec<Cause> {
     for _ in 0..3_000 {

@@ -43,7 +43,9 @@ impl Cast {
         let joint = Joint::of(&view);
         regions.extend(joint.iter().flat_map(|joint| Region::of_joint(joint, ring)));
         for side in cuts.groups.iter().filter(|_| cuts.groups.len() > 1) {
-            let strength = has_captions.then(|| Strength::of(side, &view, &cuts.reach, &scene.mistaken, &primer.words));
+            // A side's caption would be read as that of a list of members. The meter counts both lists instead.
+            let is_counted = has_captions && joint.is_none();
+            let strength = is_counted.then(|| Strength::of(side, &view, &cuts.reach, &scene.mistaken, &primer.words));
             let region = Region::of_side(side, strength.as_ref(), &primer.words);
 
             // Four tints would be too many to tell apart, and the line of the partition still shows its sides.

@@ -35,6 +35,8 @@ struct Knowledge {
     words: String,
     standing: Standing,
     is_lost: bool,
+    /// Whether the answer is a value. A value can be wrong, so it doesn't get the colour of success.
+    is_value: bool,
 }
 
 impl Client {
@@ -83,15 +85,17 @@ pub(super) fn asked(ring: &Ring, view: &View) -> Vec<Option<usize>> {
 fn knowledge(request: &Request, words: &Words, seat: Seat) -> Knowledge {
     let (standing, outcome) = speech::outcome(request);
     let outcome = words.say(&outcome);
+    let is_value =
+        standing == Standing::Done && matches!(request.op, Op::Get { .. } | Op::Read { .. } | Op::Increment { .. });
 
     if seat.is_small {
-        return Knowledge { words: outcome, standing, is_lost: false };
+        return Knowledge { words: outcome, standing, is_lost: false, is_value };
     }
 
     let letters = ((2.0 * seat.frame.half.x - PADDING) / LETTER) as usize;
     let room = letters.saturating_sub(outcome.chars().count() + 1).max(4);
     let asked = shortened(command(&request.op).trim_end_matches('?'), room);
-    Knowledge { words: format!("{asked} {outcome}"), standing, is_lost: false }
+    Knowledge { words: format!("{asked} {outcome}"), standing, is_lost: false, is_value }
 }
 
 /// Whether a saved write is in no log any more. The tour has no snapshots that could hold it instead.
@@ -137,8 +141,14 @@ fn draw(ring: &Ring, client: &Client, name: &str, oninput: &Callback<Input>) -> 
 
     let knowledge = client.knowledge.as_ref();
     let lost = knowledge.is_some_and(|it| it.is_lost).then_some("lost");
-    let class =
-        classes!("client", knowledge.map(|it| it.standing.class()), lost, onclick.is_some().then_some("asks-on-click"));
+    let value = knowledge.is_some_and(|it| it.is_value).then_some("has-value");
+    let class = classes!(
+        "client",
+        knowledge.map(|it| it.standing.class()),
+        lost,
+        value,
+        onclick.is_some().then_some("asks-on-click")
+    );
     html! {
         <g key={client.id.0} {class} data-subject={Subject::Client(client.id).mark()} {onclick}>
             if let Some([from, to]) = client.way().filter(|&[from, to]| ring.has_wire(from, to)) {
@@ -197,6 +207,7 @@ mod tests {
             let known =
                 knowledge(timeline.view().requests.last().expect("there is a request"), &Words::default(), seat(96.0));
             assert_eq!((known.words.as_str(), known.standing), (words, standing));
+            assert_eq!(known.is_value, words.contains('→'), "{words}");
         }
     }
 }

@@ -1,7 +1,6 @@
 //! Finds out whether a side of a partition has a majority. Where the answer would be doubtful, it says less.
 
 use raftarium_sim::core::{NodeId, Share, Term};
-use raftarium_sim::stage::joint::List;
 use raftarium_sim::{ServerView, View};
 
 use crate::facts::mistaken::Mistaken;
@@ -15,8 +14,6 @@ pub(super) struct Strength {
     /// The count, such as `2 of 5`. A joint membership has two counts, which would not fit.
     count: Option<String>,
     has_majority: Option<bool>,
-    /// The list of a joint membership in which the side lacks a majority, if it has a majority in the other list.
-    lacking: Option<List>,
     /// The highest term on this side.
     term: Term,
 }
@@ -53,20 +50,13 @@ impl Strength {
         let is_certain = !has_other_quorum && (!share.is_majority() || running.iter().any(gathers));
 
         let term = side.iter().map(|server| server.term).max().unwrap_or_default();
-        let lacking = match (share.outgoing.map(|old| old.missing()), share.voters.missing()) {
-            (Some(1..), 0) => Some(List::Old),
-            (Some(0), 1..) => Some(List::New),
-            _ => None,
-        };
-        Self { count, has_majority: is_certain.then(|| share.is_majority()), lacking, term }
+        Self { count, has_majority: is_certain.then(|| share.is_majority()), term }
     }
 
     /// Returns the lines of the caption, such as `2 of 5` and `no majority`.
     pub(super) fn lines(&self, words: &Words) -> Vec<String> {
-        let verdict = self.has_majority.map(|has| match self.lacking {
-            Some(list) => format!("no {} majority", list.word()),
-            None => words.text(if has { Word::HasMajority } else { Word::NoMajority }).to_owned(),
-        });
+        let verdict =
+            self.has_majority.map(|has| words.text(if has { Word::HasMajority } else { Word::NoMajority }).to_owned());
         self.count.iter().cloned().chain(verdict).collect()
     }
 
@@ -122,7 +112,7 @@ mod tests {
                 vec![change(vec![Change::AddLearner(NodeId(5))], Transition::Auto)],
                 "2 of 4 voters: no majority | 2 of 4 voters: no majority",
             ),
-            (vec![change(leave, Transition::JointUntilLeft)], "no old majority | no new majority"),
+            (vec![change(leave, Transition::JointUntilLeft)], "no majority | no majority"),
             (vec![one_way(3, 4), one_way(4, 5)], "2 of 5: no majority | 3 of 5"),
         ];
         for (commands, expected) in cases {

@@ -23,16 +23,21 @@ pub(super) struct Props {
 #[component]
 pub(super) fn MajorityMeter(Props { meter, words }: &Props) -> Html {
     let rows = meter.rows();
-    let class = classes!("meter", term::class(meter.term), (rows.len() > 1).then_some("two-rows"));
+    let is_joint = rows.len() > 1 && meter.rival.is_none();
+    let class =
+        classes!("meter", term::class(meter.term), (rows.len() > 1).then_some("two-rows"), is_joint.then_some("joint"));
 
     let rows = rows.into_iter().enumerate().map(|(row, (name, group))| {
-        let is_new_list = row == 1 && meter.rival.is_none();
+        let is_new_list = row == 1 && is_joint;
         html! {
             <div class={classes!("voters", is_reached(group).then_some("reached"))}>
                 if let Some(name) = name {
                     <span class={classes!("which", is_new_list.then_some("new"))}>{ name }</span>
                 }
                 { if group.voters <= PLACES_MAX { places(group, words) } else { bar(group, words) } }
+                if is_joint {
+                    <span class="row-verdict">{ verdict(group) }</span>
+                }
             </div>
         }
     });
@@ -92,6 +97,11 @@ pub(crate) fn draw_meter(meter: &Meter) -> Drawing {
 
 const fn is_reached(group: &Group) -> bool {
     group.counted.len() >= group.needed
+}
+
+/// Tells whether one list of a joint membership has its majority.
+fn verdict(group: &Group) -> String {
+    if is_reached(group) { "✓ enough".into() } else { format!("{} missing", group.needed - group.counted.len()) }
 }
 
 fn places(group: &Group, words: &Words) -> Html {
@@ -193,6 +203,11 @@ mod tests {
         for (groups, words) in cases {
             assert_eq!(description(&votes(1, "votes", groups), &Words::default()), words);
         }
+    }
+
+    #[test]
+    fn each_list_of_a_joint_membership_has_its_verdict() {
+        assert_eq!([group(&[3, 1, 2], 3, 2), group(&[3], 3, 2)].each_ref().map(verdict), ["✓ enough", "1 missing"]);
     }
 
     #[test]
