@@ -46,7 +46,7 @@ fn a_conflict_without_a_rejection_is_told_once_for_both_followers() {
 
     let result = "S1 and S2 delete x=1 and y=1, because the leader S4 has another entry at index 2. \
                   They were not committed, and the leader’s entries take their place.";
-    assert_in_order(&told, &["S4 repairs the logs of S1 and S2.", "agrees with S4 up to entry 1", result]);
+    assert_in_order(&told, &["S4 repairs the logs of S1 and S2.", "agrees up to entry 1", result]);
     assert!(!told.iter().any(|text| text.contains("rejects")), "{told:#?}");
     assert!(matches!(&watched.repairs()[..], [one, two] if one.is_done && two.deleted.len() == 2));
 

@@ -11,9 +11,11 @@ use core::time::Duration;
 use raftarium_core::{Instant, NodeId};
 use serde::Serialize;
 
+use super::Remark;
 use crate::world::World;
 use crate::world::server::Process;
 use crate::world::server::changes::KEYS_MAX;
+use crate::world::view::ServerView;
 
 /// The simulated time for which a change stands out: more than a second at the speed of an idle cluster.
 const FRESH: Duration = Duration::from_millis(60);
@@ -105,6 +107,20 @@ impl Data {
             (false, true) => "empty".into(),
             (false, false) => words.join(" "),
         }
+    }
+
+    /// Returns the reason why this data of `server` is empty, if its log has commands and it has applied none of them.
+    #[must_use]
+    pub fn remark(&self, server: &ServerView) -> Option<Remark> {
+        if self.is_down || !self.pairs.is_empty() || self.more > 0 {
+            return None;
+        }
+        let first = server.log.iter().find(|entry| entry.op.is_some() && !entry.is_bare())?;
+        (first.id.index > server.applied).then(|| Remark {
+            text: "not applied yet".into(),
+            abridged: Some("not applied".into()),
+            is_result: false,
+        })
     }
 
     /// Whether the data has changed a moment ago.

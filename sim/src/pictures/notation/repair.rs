@@ -23,6 +23,8 @@ pub struct Repaired {
     pub has_moved_back: bool,
     /// Whether the leader's snapshot has just replaced entries.
     pub has_new_snapshot: bool,
+    /// The server whose nextIndex the pin shows. `None` if the pin has no room for that name.
+    pub pin_owner: Option<NodeId>,
 }
 
 /// A follower has compared its entry with the leader's entry at the same index. Both rows have this mark.
@@ -109,6 +111,7 @@ fn mark_follower(row: &mut Row, repair: &Repair, columns: &[Column]) {
         deleted: deleted.map(|entry| Cell::new(entry.id.index, Some(cluster::tile(entry)))).collect(),
         has_moved_back: repair.pin.is_some_and(|pin| pin.from.is_some()),
         has_new_snapshot: matches!(repair.snapshot, Some(SnapshotStep::Installed(_))),
+        pin_owner: Some(repair.leader),
     });
 
     // The row may have this pin already. Once entries are deleted, the search is over, and they take the pin's place.
@@ -152,16 +155,33 @@ fn remark(repair: &Repair) -> Option<Remark> {
         }
         (None, None, check) => {
             let EntryCheck { index, found } = check?;
-            let (reason, deed) = match found {
-                Found::Equal if index == LogIndex::ZERO => ("from the start".to_owned(), "accepts"),
-                Found::Equal => (format!("same entry {index}"), "accepts"),
-                Found::Different { leader, follower } => (format!("term {follower} ≠ term {leader}"), "rejects"),
-                Found::Missing => (format!("no entry {index}"), "rejects"),
-            };
-            (format!("{reason}: {deed}"), deed.to_owned())
+            match found {
+                Found::Equal => agreement(repair, index),
+                Found::Different { leader, follower } => {
+                    (format!("term {follower} ≠ term {leader}: rejects"), "rejects".to_owned())
+                }
+                Found::Missing => (format!("no entry {index}: rejects"), "rejects".to_owned()),
+            }
         }
     };
     Some(Remark { text, abridged: Some(short), is_result: true })
+}
+
+/// Words a check that has passed at `index`. Beside a wrong entry, "accepts" would seem to mean that entry.
+fn agreement(repair: &Repair, index: LogIndex) -> (String, String) {
+    let span = |first: LogIndex, last: LogIndex| {
+        if first == last { format!("entry {first}") } else { format!("entries {first}–{last}") }
+    };
+    match (repair.arrived, repair.pin) {
+        (Some(arrived), _) => (format!("got {}", span(arrived.first, arrived.last)), "appended".to_owned()),
+        // A leader raises nextIndex when it sends entries, so the pin is ahead of the follower's log until they arrive.
+        (None, Some(pin)) if pin.next > index.next() => {
+            let sent = span(index.next(), LogIndex(pin.next.0 - 1));
+            (format!("{} has sent its {sent}", repair.leader), format!("{sent} sent"))
+        }
+        _ if index == LogIndex::ZERO => ("needs all entries".to_owned(), "needs all".to_owned()),
+        _ => (format!("logs agree up to {index}"), format!("same to {index}")),
+    }
 }
 
 /// Names the deleted entries: `x=2`, `entry 3` or `4 entries`.

@@ -46,7 +46,7 @@ impl Headline {
             self.repairs = Rc::new(repairs);
         }
         if line != *self.line {
-            self.words_shown += words(&new_part(&line, &self.line));
+            self.words_shown += words(&unread_part(&line, &self.line));
             self.line = Rc::new(line);
         }
     }
@@ -62,6 +62,12 @@ pub fn new_part(line: &Line, before: &Line) -> String {
     } else {
         String::new()
     }
+}
+
+/// Like [`new_part`], but for the eyes: a second sentence that stays in its place needs no second reading.
+#[must_use]
+pub fn unread_part(line: &Line, before: &Line) -> String {
+    if line.lead() != before.lead() && line.detail() == before.detail() { line.lead() } else { new_part(line, before) }
 }
 
 /// Counts the words of a text. Chinese and Japanese have no spaces, and about two characters in a word.

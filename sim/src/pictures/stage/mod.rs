@@ -10,5 +10,5 @@ pub mod pace;
 pub mod speech;
 pub mod traffic;
 
-pub use headline::{Headline, new_part, words};
+pub use headline::{Headline, new_part, unread_part, words};
 pub use narrator::Narrator;

@@ -99,7 +99,7 @@ fn step(told: &Tracked, all: &[&Tracked]) -> Words {
         _ if snapshot.is_some() => Some("It sends its snapshot, which stands in for its old entries.".into()),
         Some(EntryCheck { index: LogIndex::ZERO, .. }) => Some(format!("{who} needs the entries from the start.")),
         Some(EntryCheck { index, found: Found::Equal }) if told.repair.arrived.is_none() => {
-            Some(format!("{who} agrees with {leader} up to entry {index}, so {leader} sends the rest."))
+            Some(format!("{who} agrees up to entry {index}, and gets the rest."))
         }
         Some(EntryCheck { found: Found::Equal, .. }) | None => None,
         Some(_) if told.rejections > REJECTIONS_TOLD => {

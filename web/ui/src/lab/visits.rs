@@ -22,7 +22,7 @@ use raftarium_sim::core::{Change, EntryId, Mistakes, NodeId, Role, Transition};
 use raftarium_sim::levels::entry_at;
 use raftarium_sim::outlook::Fate;
 use raftarium_sim::stage::pace::WORDS_PER_SECOND;
-use raftarium_sim::stage::{new_part, words};
+use raftarium_sim::stage::{new_part, unread_part, words};
 use raftarium_sim::story::{Counts, Line, Meter, Topic};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::swarm::operator::Goal;
@@ -186,7 +186,7 @@ impl Visit {
         let line = &self.state.run.headline.line;
         if line.text != before.text {
             println!("{:>9} {}", self.state.playback.now.as_micros(), line.text);
-            self.unread_ms = (self.unread_ms + reading_ms(&new_part(line, before))).min(reading_ms(&line.text));
+            self.unread_ms = (self.unread_ms + reading_ms(&unread_part(line, before))).min(reading_ms(&line.text));
             self.seen.extend(KINDS.iter().filter(|kind| line.text.contains(**kind)));
         }
 

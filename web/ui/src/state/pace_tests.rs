@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{NodeId, Role};
 use raftarium_sim::stage::pace::WORDS_PER_SECOND;
-use raftarium_sim::stage::{new_part, words};
+use raftarium_sim::stage::{unread_part, words};
 use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{ClientId, Command, Op, RequestStatus, Setup, Timeline, View};
 
@@ -203,7 +203,7 @@ fn a_comparison_leaves_time_to_read_the_visible_headline() {
             unread_ms -= FRAME_MS as f64;
 
             let line = headline(&watcher);
-            let new_words = words(&new_part(&line, &shown));
+            let new_words = words(&unread_part(&line, &shown));
             if new_words > 0 {
                 assert!(unread_ms <= FRAME_MS as f64, "{side:?}: “{}” needs {unread_ms} ms more", shown.text);
                 unread_ms = 1_000.0 * new_words as f64 / WORDS_PER_SECOND;

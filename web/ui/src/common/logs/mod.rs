@@ -8,6 +8,7 @@ mod data_column;
 pub(crate) mod marks;
 mod metrics;
 mod panel;
+mod row_ends;
 pub(crate) mod saved;
 mod scene;
 mod subject;

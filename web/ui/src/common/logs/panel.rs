@@ -2,18 +2,19 @@
 
 use std::rc::Rc;
 
+use raftarium_sim::View;
 use raftarium_sim::core::{LogIndex, NodeId};
 use raftarium_sim::gallery::Beat;
-use raftarium_sim::notation::{Button, Mark, Picture, Remark, last_marked};
-use raftarium_sim::{ServerView, View};
+use raftarium_sim::notation::{Button, Mark, Picture, last_marked};
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::data_column::Need;
 use super::marks::Marks;
 use super::metrics::{Metrics, Setting};
+use super::row_ends;
 use super::scene::{Detail, LogSource};
-use super::subject::{first_in_question, first_in_repair};
+use super::subject::{first_in_question, first_in_repair, nearest_to_leader};
 use super::window::{Extent, Scroll};
 use crate::browser::size::use_size;
 use crate::browser::{element, focus};
@@ -26,7 +27,7 @@ use crate::picture::words::Word;
 use crate::state::learn::attack::ledger::Ledger;
 use crate::state::{Dispatch, LogCell, PanelAction, Selection, Side, Table, use_dispatch};
 use crate::widgets::geometry::Size;
-use raftarium_sim::notation::cluster::{end_of, last_index};
+use raftarium_sim::notation::cluster::last_index;
 
 /// The width of a thin scroll bar, rounded up.
 const SCROLL_BAR: f64 = 10.0;
@@ -93,7 +94,7 @@ pub(super) fn Panel(props: &Props) -> Html {
 
     let scene = LogSource { view, marks: &props.marks, detail: &props.detail, ledger, selection: props.selection };
     let mut picture = scene.picture(&drawn);
-    fit_row_ends(&mut picture, &view.servers[drawn.rows], metrics, hidden, size.width);
+    row_ends::fit(&mut picture, &view.servers[drawn.rows], &props.detail, metrics, hidden, size.width);
 
     // The tour has no cards that a cell could open, and no words for the controls of long logs.
     let (primer, is_tour) = match &props.detail {
@@ -118,7 +119,7 @@ pub(super) fn Panel(props: &Props) -> Html {
     let leader = names::leader(view).filter(|_| has_bar).map(|leader| leader.id);
     let place = |server| Numbering::of(view).place(server);
     use_visible_row(&node, metrics, leader.map(place));
-    use_visible_row(&node, metrics, repairs.first().filter(|_| has_bar).map(|repair| place(repair.follower)));
+    use_visible_row(&node, metrics, nearest_to_leader(repairs).filter(|_| has_bar).map(place));
     use_visible_row(&node, metrics, selected.map(|entry| place(entry.server)));
     use_effect({
         let wanted = Rc::clone(&wanted);
@@ -198,7 +199,6 @@ pub(super) fn Panel(props: &Props) -> Html {
         (!primer.shows(Concept::EntryTerms)).then_some("no-terms"),
         (!metrics.has_words).then_some("terms-only"),
         metrics.has_named_pins().then_some("has-lanes"),
-        has_labels.then_some("pinned"),
         (has_labels && metrics.has_named_pins()).then_some("named-pins"),
     );
     html! {
@@ -263,36 +263,6 @@ fn open_data(dispatch: &Dispatch, side: Side) -> Callback<()> {
         }
         dispatch.emit(PanelAction::ShowTable(Table::Data).into());
     })
-}
-
-/// Adapts the end of each row to a frame of this `width`, from which `hidden` columns have scrolled away.
-fn fit_row_ends(picture: &mut Picture, servers: &[ServerView], metrics: Metrics, hidden: u64, width: f64) {
-    for (row, server) in picture.rows.iter_mut().zip(servers) {
-        match &mut row.data {
-            Some(data) if metrics.data.pairs > 0 => data.shorten(metrics.data.pairs),
-            _ => row.data = None,
-        }
-
-        let end = end_of(server);
-        if (1..=hidden).contains(&end.0) {
-            row.hidden_end = Some(end);
-            row.remark = None;
-        }
-
-        if let (Some(remark), Some(last)) = (&mut row.remark, row.cells.last()) {
-            let spare = width - metrics.data.width - metrics.left(last.index.0 + 1 - hidden);
-            abridge(remark, metrics.letters_in(spare));
-        }
-    }
-}
-
-/// Chooses the longest form of a remark with at most this many letters. That may be no text at all.
-fn abridge(remark: &mut Remark, letters: usize) {
-    if remark.text.chars().count() <= letters {
-        remark.abridged = None;
-    } else if remark.abridged.as_ref().is_none_or(|short| short.chars().count() > letters) {
-        remark.abridged = Some(String::new());
-    }
 }
 
 /// Makes each entry a button. Tab stops at the `current` entry, or at the first one if that is not drawn.

@@ -4,7 +4,7 @@
 //! as `x=1`, and numbers. The focus and the writes are certain. A number is only a hint, and never hides them.
 
 use raftarium_sim::View;
-use raftarium_sim::core::LogIndex;
+use raftarium_sim::core::{LogIndex, NodeId};
 use raftarium_sim::gallery::{Beat, markup};
 
 use raftarium_sim::notation::cluster::{end_of, last_index};
@@ -45,6 +45,11 @@ pub(super) fn first_in_repair(repairs: &[Repair], view: &View, fitting: u64) -> 
     // A missing entry makes sense only beside the end of the follower's log, if that end is near enough.
     let end = view.servers.iter().find(|server| server.id == repair.follower).map_or(wanted, |server| end_of(server).0);
     Some(wanted.min(end.max((wanted + 2).saturating_sub(fitting))).max(1))
+}
+
+/// Returns the repaired follower whose row is most likely to fit into a frame together with the row of its leader.
+pub(super) fn nearest_to_leader(repairs: &[Repair]) -> Option<NodeId> {
+    Some(repairs.iter().min_by_key(|repair| repair.follower.0.abs_diff(repair.leader.0))?.follower)
 }
 
 fn index_of_write(word: &str, view: &View) -> Option<u64> {

@@ -7,7 +7,7 @@ use raftarium_sim::notation::{Data, Likeness, Picture, Pin, Row};
 use raftarium_sim::story::repair::{self, EntryCheck, Found, Repair};
 use raftarium_sim::{ClientId, Command, Op, Setup};
 
-use super::subject::first_in_repair;
+use super::subject::{first_in_repair, nearest_to_leader};
 use super::*;
 use crate::fixture::{self, request_to};
 
@@ -147,6 +147,38 @@ fn several_repairs_share_the_frame_of_the_leader_and_double_no_pin() {
 fn long_logs_keep_a_missing_entry_in_view_and_the_end_of_the_log_if_it_is_near() {
     let view = fixture::settled(3).view();
     assert_eq!([4, 40].map(|index| first_in_repair(&[missing(2, index)], &view, 5)), [Some(1), Some(37)]);
+}
+
+#[test]
+fn of_many_repaired_rows_the_one_beside_the_leader_comes_into_view() {
+    let repairs = [1, 2, 9].map(|follower| Repair::new(NodeId(7), NodeId(follower)));
+    assert_eq!(nearest_to_leader(&repairs), Some(NodeId(9)));
+}
+
+#[test]
+fn a_passed_check_tells_what_was_found_and_then_why_the_pin_is_ahead() {
+    let remark = |next| {
+        let check = Some(EntryCheck { index: LogIndex(2), found: Found::Equal });
+        let mut picture = Picture::new(&[1, 2].map(LogIndex), vec![Row { number: 2, ..Row::default() }]);
+        picture.mark_repairs(&[Repair { check, ..missing(2, next - 1) }]);
+        picture.rows.remove(0).remark.expect("a remark").text
+    };
+    assert_eq!([3, 4, 6].map(remark), ["logs agree up to 2", "S1 has sent its entry 3", "S1 has sent its entries 3–5"]);
+}
+
+#[test]
+fn empty_data_has_a_reason_only_while_no_command_is_applied() {
+    let remark = |state: &State| data(state, 1).remark(&state.run.view.servers[1]).map(|remark| remark.text);
+    let mut state = lab();
+    assert_eq!(remark(&state), None);
+
+    play(&mut state, [put("x", "1"), ask(Op::Delete { key: "x".into() })], 300);
+    assert_eq!((data(&state, 1), remark(&state)), (Data::default(), None));
+
+    play(&mut state, [Command::Isolate { server: S2 }, Command::Crash { server: S2 }], 1);
+    assert_eq!(remark(&state), None);
+    play(&mut state, [Command::Restart { server: S2 }], 1);
+    assert_eq!(remark(&state).as_deref(), Some("not applied yet"));
 }
 
 #[test]

@@ -56,7 +56,7 @@ pub(super) fn Line(LineProps { row, ids, primer, position, skipped }: &LineProps
             }
             { row.snapshot.map(|snapshot| block(row, snapshot)) }
             { keyed(cells) }
-            { keyed(row.pins.iter().copied().map(pin)) }
+            { keyed(row.pins.iter().map(|it| pin(*it, row))) }
             // Yew pairs children from the end, so a missing child here would recreate the cells.
             { row.remark.as_ref().map(remark).unwrap_or_default() }
             { repair::marks(row, primer) }
@@ -164,16 +164,17 @@ fn block(row: &Row, snapshot: Snapshot) -> Html {
 
 /// Draws a pin at the border between two entries. `matchIndex` and `commitIndex` end there and `nextIndex` begins
 /// there, so two pins of a row never overlap.
-fn pin(pin: Pin) -> Html {
+fn pin(pin: Pin, row: &Row) -> Html {
     let (name, value, columns_before) = match pin {
         Pin::Match(index) => ("matchIndex", index, index.0),
         Pin::Commit(index) => ("commitIndex", index, index.0),
         Pin::Next(index) => ("nextIndex", index, index.0.saturating_sub(1)),
     };
     let style = format!("--at:{}", edge_after(columns_before));
+    let owner = row.repair.as_ref().and_then(|repair| repair.pin_owner).map(|owner| owner.to_string());
     html! {
         <span key={name} class={classes!("pin", name)} {style} translate="no" aria-hidden="true">
-            <span>{ format!("{name} ") }</span><b>{ value.0 }</b>
+            <span data-owner={owner}>{ format!("{name} ") }</span><b>{ value.0 }</b>
         </span>
     }
 }
