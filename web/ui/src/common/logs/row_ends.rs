@@ -45,6 +45,10 @@ pub(super) fn fit(
             if let (Pin::Next(next), Some(repair)) = (pin, &mut row.repair) {
                 repair.pin_owner.take_if(|_| room_from(next.0) < PIN_WITH_OWNER * metrics.text);
                 has_lane = true;
+                // After a deletion, the remark matters more, and a pin without a lane is left out.
+                if !repair.deleted.is_empty() {
+                    continue;
+                }
             }
             if !(has_lane && metrics.has_named_pins()) {
                 pins_after_cells += PIN_AFTER_CELLS;

@@ -157,7 +157,7 @@ fn of_many_repaired_rows_the_one_beside_the_leader_comes_into_view() {
 
 #[test]
 fn a_passed_check_tells_what_was_found_and_then_why_the_pin_is_ahead() {
-    let remark = |next| {
+    let remark = |next: u64| {
         let check = Some(EntryCheck { index: LogIndex(2), found: Found::Equal });
         let mut picture = Picture::new(&[1, 2].map(LogIndex), vec![Row { number: 2, ..Row::default() }]);
         picture.mark_repairs(&[Repair { check, ..missing(2, next - 1) }]);
