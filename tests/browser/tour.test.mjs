@@ -116,7 +116,9 @@ test("a challenge has a hint, buttons and receipts, and its conclusion replaces 
 
 test("the wrong vote loses the write, and then the tour goes back to the vote", async (t) => {
   const { page, person } = await open(t, "ballot");
-  const copies = page.locator(".pictures > .log").getByText("x=7", { exact: true });
+  const inLogs = page.locator(".pictures > .log").getByText("x=7", { exact: true });
+  // A deleted entry leaves a label that is struck out.
+  const copies = inLogs.and(page.locator(":not(.fallen *)"));
 
   await person.button("Yes").click();
   await page.getByText("Should S2 vote for S3? You chose “Yes”, but the answer is “No”.").waitFor();

@@ -16,6 +16,8 @@ pub(crate) struct Shape {
     view: bool,
     /// Whether a lesson has room for the ring, the logs and a card beside each other.
     pub(crate) wide: bool,
+    /// Whether a lesson has room for the logs below a panel.
+    pub(crate) tall: bool,
     /// Whether the window is as narrow or as low as a phone's. The cards and the branches are then partly out of sight.
     pub(crate) small: bool,
     /// The size of the type: 1 on a laptop, and more on a wide screen or with large type.
@@ -61,6 +63,7 @@ impl Shape {
             large: has("data-large"),
             view: has("data-view"),
             wide: matches("(min-width: 1100px)"),
+            tall: matches("(orientation: landscape) and (min-height: 700px)") && !has("data-large"),
             small: matches("(max-width: 759px), (max-height: 520px)"),
             type_scale: type_scale(),
             sharp: if IN_BROWSER { within(window().device_pixel_ratio(), 1.0, 3.0) } else { 1.0 },

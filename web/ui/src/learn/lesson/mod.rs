@@ -19,6 +19,7 @@ use yew::prelude::*;
 
 use crate::browser::element;
 use crate::browser::focus::recover;
+use crate::browser::shape::use_shape;
 use crate::common::cluster::meter;
 use crate::common::panels::panel;
 use crate::common::pictures::{RingAndLogs, use_ring_and_logs};
@@ -57,8 +58,11 @@ pub(crate) fn Lesson(props: &Props) -> Html {
     let RingAndLogs { ring, logs } = use_ring_and_logs(state, &calm);
     let chosen = state.place.lesson().and_then(LessonState::shown).map(|beat| Table::of_panel(beat.panel));
     let table = props.table.clone().or_else(|| panel(chosen?, &calm));
-    let table = table.or_else(|| state.place.has_logs().then_some(logs));
-    let cluster = html! { <>{ ring }{ table }</> };
+
+    // The logs show where the clients' answers come from, so they stay below that panel if there is room.
+    let fits_below = use_shape().tall && props.table.is_none() && chosen == Some(Table::Clients);
+    let logs = (state.place.has_logs() && (table.is_none() || fits_below)).then_some(logs);
+    let cluster = html! { <>{ ring }{ table }{ logs }</> };
 
     let activity = state.place.activity();
     let hint = task::use_hint(if let Activity::Playing(task) = activity { Some(task) } else { None });
