@@ -214,7 +214,7 @@ test("on a phone's first visit, the cards of a message, an entry and a link begi
   await person.button("Write").click();
   const opens = {
     message: () => person.shortcut("n"),
-    entry: () => tap(page, person.logGrid.getByRole("button", { name: /^S1 index 1,/ })),
+    entry: () => tap(page, person.logGrid.getByRole("button", { name: /^S1 index \d/ }).last()),
     link: () => person.link("S2", "S3").press("Enter"),
   };
 
@@ -396,7 +396,7 @@ test("the labels also fit in large type", async (t) => {
 test("the check of the labels notices each kind of flaw", async (t) => {
   const { page } = await meet(visit, t);
   await page.addStyleTag({
-    content: `#tab-logs { font-size: 10px } #tab-history { margin-left: -60px } .first .primary { width: 28px; overflow: hidden }`,
+    content: `#tab-logs { font-size: 10px } #tab-history { margin-left: -60px } .first .primary { width: 28px; min-width: 0; overflow: hidden }`,
   });
 
   assert.deepEqual(await illegible(page), ["“Logs” has a type of only 10.0 px", "“Write” is cut off", "“History” lies on “Messages”"]);
