@@ -152,7 +152,7 @@ const pins = async (person) => (await person.logGrid.getByRole("row").last().loc
 
 test("the pins follow the text, also while the time stands still", async (t) => {
   const { person } = await meet(visit, t, "#lesson=3&step=13", STILL);
-  for (const expected of ["nextIndex 5", "matchIndex 0"]) {
+  for (const expected of ["nextIndex 5", "matchIndex 0, nextIndex 5"]) {
     await person.button("Next").click();
     await eventually(`the pin of S5 is “${expected}”`, async () => (await pins(person)) === expected);
   }
@@ -178,7 +178,7 @@ test("a lesson opens the card of a message by click, touch and key, and shows th
 
   for (const key of ["PageDown", "."]) await page.keyboard.press(key);
   await card.getByText(/^prevLogIndex is 4\. S\d’s log ends at index 2, and has no entry 4: reject\.$/).waitFor();
-  for (const expected of ["nextIndex 4", "nextIndex 3", "", "matchIndex 4, nextIndex 5"]) {
+  for (const expected of ["nextIndex 4", "nextIndex 3", "nextIndex 3", "matchIndex 4, nextIndex 5"]) {
     await person.button("Next").click();
     await eventually(`the pins of S5 are “${expected}”`, async () => (await pins(person)) === expected);
   }

@@ -51,14 +51,14 @@ test("short logs are large, and long logs shrink and then scroll", async (t) => 
   const [first] = await wholeColumns(person);
   await cell(first + 2).click();
   await person.inspector.waitFor();
-  await hasColumns(person, 5, first + 2);
+  await hasColumns(person, 4, first + 2);
 
   await person.say("snapshot s1");
   await person.playUntil("S1 has a snapshot", () => person.logGrid.getByText(/^S1 snapshot up to/).count());
-  await hasColumns(person, 5, first + 2);
+  await hasColumns(person, 4, first + 2);
 
   await page.setViewportSize({ width: 390, height: 844 });
-  await hasColumns(person, 5, first + 2);
+  await hasColumns(person, 4, first + 2);
 });
 
 test("a commit is marked for a while, also after a jump in time", async (t) => {
