@@ -2,7 +2,8 @@
 
 use raftarium_sim::core::{Event, NodeId, Role};
 use raftarium_sim::story::repair::Repair;
-use raftarium_sim::{ClientId, Command, LinkSettings, Op, Record, Setup, TraceEvent};
+use raftarium_sim::{Address, ClientId, Command, LinkSettings, Op, PacketAct, PacketId, PacketKind};
+use raftarium_sim::{Record, Setup, TraceEvent};
 
 use super::Watched;
 
@@ -130,6 +131,29 @@ fn a_leader_does_not_repair_a_follower_that_it_distrusts() {
 
     let told = watched.told_after(Command::TimeOut { server: S4 }, 200);
     assert_in_order(&told, &["S2 has no entry 2", "S2 catches up, and gets 2 missed entries"]);
+}
+
+#[test]
+fn an_entry_that_a_command_loses_in_flight_is_repaired() {
+    let faults: [fn(PacketId) -> Command; 2] =
+        [|_| Command::Cut { from: S1, to: S2, both: true }, |packet| Command::Packet { packet, act: PacketAct::Drop }];
+    for fault in faults {
+        let mut watched = Watched::new(Setup::default());
+        let op = Op::Put { key: "x".into(), value: "1".into() };
+        watched.act(Command::Request { client: ClientId(1), server: Some(S1), op }, 0);
+        let packet = loop {
+            let mut packets = watched.timeline.view().packets.into_iter();
+            match packets.find(|it| it.to == Address::Server(S2) && matches!(it.what.kind, PacketKind::Append { .. })) {
+                Some(packet) => break packet.id,
+                None => assert!(watched.timeline.step_forward()),
+            }
+        };
+
+        watched.act(fault(packet), 0);
+        watched.act(Command::HealAll, 200);
+
+        assert!(matches!(&watched.repairs()[..], [Repair { follower: S2, is_done: true, .. }]));
+    }
 }
 
 #[test]

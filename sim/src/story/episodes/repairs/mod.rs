@@ -18,7 +18,7 @@ use super::reach::Reach;
 use super::servers::Servers;
 use super::words::Decided;
 use crate::model::command::Command;
-use crate::model::packet::PacketKind;
+use crate::model::packet::{PacketId, PacketKind};
 use crate::model::trace::{LossReason, Record, RecordId, TraceEvent};
 use crate::story::repair::{EntryCheck, Found, Pin, Repair, SnapshotStep};
 use crate::timeline::Timeline;
@@ -81,7 +81,7 @@ impl Repairs {
         let moment = Moment { record, servers, timeline };
         match record.what {
             TraceEvent::Sent { .. } => _ = self.send(moment),
-            TraceEvent::Lost { reason, .. } => _ = self.lose(reason, moment),
+            TraceEvent::Lost { packet, reason } => _ = self.lose(packet, reason, moment),
             TraceEvent::Delivered { .. } => _ = self.deliver(moment),
             TraceEvent::Crashed { server, .. }
             | TraceEvent::DiskFull { server }
@@ -153,9 +153,9 @@ impl Repairs {
         Some(())
     }
 
-    fn lose(&mut self, reason: LossReason, moment: Moment<'_>) -> Option<()> {
+    fn lose(&mut self, packet: PacketId, reason: LossReason, moment: Moment<'_>) -> Option<()> {
         let Sending { from, to, kind, term, .. } =
-            Sending::before(moment.record, moment.timeline).filter(|it| it.is_request())?;
+            Sending::lost(packet, moment.record.id, moment.timeline).filter(|it| it.is_request())?;
         self.gaps.leads(from, term).then_some(())?;
 
         // After a single lost heartbeat, the entries in flight still arrive.

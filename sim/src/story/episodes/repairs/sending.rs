@@ -2,7 +2,7 @@
 
 use raftarium_core::{NodeId, Term};
 
-use crate::model::packet::PacketKind;
+use crate::model::packet::{PacketId, PacketKind};
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::timeline::Timeline;
 
@@ -22,7 +22,22 @@ impl Sending {
         Some(Self { record: record.id, from: from.server()?, to: to.server()?, kind: what.kind, term: what.term? })
     }
 
-    /// Returns the message whose arrival or loss is `record`.
+    /// Returns the message in a lost packet. The cause of the `loss` can be a command, such as a cut, so the trace is searched.
+    pub(super) fn lost(packet: PacketId, loss: RecordId, timeline: &Timeline) -> Option<Self> {
+        // Packets are numbered in the order of their sending, so the search ends at the first older one.
+        let earlier =
+            timeline.records().get(..usize::try_from(loss.0.checked_sub(timeline.first_record().0)?).ok()?)?;
+        for record in earlier.iter().rev() {
+            match record.what {
+                TraceEvent::Sent { packet: sent, .. } if sent == packet => return Self::of(record),
+                TraceEvent::Sent { packet: sent, .. } if sent < packet => break,
+                _ => {}
+            }
+        }
+        None
+    }
+
+    /// Returns the message whose arrival is `record`.
     pub(super) fn before(record: &Record, timeline: &Timeline) -> Option<Self> {
         Self::of(timeline.record(record.cause?)?)
     }
