@@ -64,12 +64,12 @@ pub(super) fn Place(props: &Props) -> Html {
 
 /// Draws an entry outside of a table.
 pub(crate) fn single_tile(tile: &Tile) -> Html {
-    tile_in(tile, &Primer::default())
+    tile_in(tile, "Entry", &Primer::default())
 }
 
-/// Like [`single_tile`], for a reader who may not know all concepts.
-pub(super) fn tile_in(tile: &Tile, primer: &Primer) -> Html {
-    entry(tile, None, "Entry", primer).into()
+/// Like [`single_tile`], for a reader who may not know all concepts. `place` begins its label.
+pub(super) fn tile_in(tile: &Tile, place: &str, primer: &Primer) -> Html {
+    entry(tile, None, place, primer).into()
 }
 
 fn content(Props { cell, owner, server, ids, primer, .. }: &Props) -> Option<Html> {
