@@ -58,8 +58,8 @@ pub(crate) fn meaning(event: &KeyboardEvent, state: &State) -> Option<Action> {
         let Page::Practice(practice) = page else { return None };
         return practice::key_meaning(&event.key(), focus, practice).filter(|_| !event.ctrl_key() && !event.meta_key());
     }
-    if let Some(editor) = state.whiteboard() {
-        return on_whiteboard(event, focus, editor.draft.step).map(Action::from);
+    if state.whiteboard().is_some() {
+        return on_whiteboard(event, focus).map(Action::from);
     }
     match state.place.activity() {
         Activity::Exploring => in_lab(event, focus, state),
@@ -105,7 +105,7 @@ fn undo_or_redo<T>(event: &KeyboardEvent, undo: T, redo: T) -> Option<T> {
 }
 
 /// Returns the action for a key on the whiteboard.
-fn on_whiteboard(event: &KeyboardEvent, focus: Focus, step: usize) -> Option<BoardAction> {
+fn on_whiteboard(event: &KeyboardEvent, focus: Focus) -> Option<BoardAction> {
     if event.ctrl_key() || event.meta_key() {
         return undo_or_redo(event, BoardAction::Undo, BoardAction::Redo);
     }
@@ -115,7 +115,7 @@ fn on_whiteboard(event: &KeyboardEvent, focus: Focus, step: usize) -> Option<Boa
     }
 
     let key = StepKey::of(&event.key(), focus)?;
-    Some(BoardAction::GoTo(if key.is_forward() { step + 1 } else { step.saturating_sub(1) }))
+    Some(if key.is_forward() { BoardAction::Next } else { BoardAction::Back })
 }
 
 fn with_control(key: &str, shift: bool, focus: Focus) -> Option<Action> {

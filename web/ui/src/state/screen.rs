@@ -118,8 +118,8 @@ impl State {
     /// Returns whether the displayed part of a lecture has steps before and after the displayed step.
     pub(crate) fn steps_of_part(&self) -> Steps {
         if let Some(editor) = self.whiteboard() {
-            let (is_broken, step) = (editor.error.is_some(), editor.draft.step);
-            return Steps { is_first: is_broken || step == 0, is_last: is_broken || step >= editor.last_step() };
+            let is_broken = editor.error.is_some();
+            return Steps { is_first: is_broken || editor.is_at_start(), is_last: is_broken || editor.is_at_end() };
         }
         if let Some(practice) = self.place.practice() {
             return Steps { is_first: practice.is_at_start(), is_last: practice.is_finished() };

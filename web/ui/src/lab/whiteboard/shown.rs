@@ -115,8 +115,17 @@ impl Shown {
     }
 
     pub(super) fn has_next(&self) -> bool {
-        let is_impossible = self.step().is_some_and(|step| step.outcome == Outcome::Impossible);
-        self.editor.draft.step < self.editor.last_step() && !is_impossible
+        !self.editor.is_at_end()
+    }
+
+    /// Returns the number of moves of the displayed step, at least 1.
+    pub(super) fn move_count(&self) -> usize {
+        1
+    }
+
+    /// Whether a move before the last one of its step is displayed.
+    pub(super) fn is_moving(&self) -> bool {
+        self.editor.move_among(self.move_count()) + 1 < self.move_count()
     }
 
     pub(super) fn fate_of(&self, id: EntryId) -> Option<&EntryAnswer> {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::shown::Shown;
 use super::unread::unread;
 use crate::picture::steps::{Position, StepBar, StepButton};
-use crate::state::lab::whiteboard::BoardAction;
+use crate::state::lab::whiteboard::{BoardAction, Extent};
 use crate::state::on;
 use crate::widgets::icon::{Picture, icon};
 
@@ -23,6 +23,7 @@ pub(super) struct Props {
 
 #[component]
 pub(super) fn Steps(Props { shown }: &Props) -> Html {
+    use_measure(shown);
     use_play(shown);
     let editor = &shown.editor;
 
@@ -43,10 +44,8 @@ pub(super) fn Steps(Props { shown }: &Props) -> Html {
 }
 
 fn step_bar(shown: &Shown) -> StepBar {
-    // While the answer is being calculated, quick presses count from the wanted step instead of the displayed one.
-    let from = if shown.is_current { shown.position() } else { shown.editor.draft.step };
-    let back = from.checked_sub(1).map(|step| on(&shown.dispatch, BoardAction::GoTo(step)));
-    let next = shown.has_next().then(|| on(&shown.dispatch, BoardAction::GoTo(from + 1)));
+    let back = (!shown.editor.is_at_start()).then(|| on(&shown.dispatch, BoardAction::Back));
+    let next = shown.has_next().then(|| on(&shown.dispatch, BoardAction::Next));
 
     StepBar {
         position: Some(Position::new(shown.position(), shown.editor.board.lines.len())),
@@ -89,6 +88,19 @@ fn told(shown: &Shown, step: &StepAnswer) -> Html {
             }
         </>
     }
+}
+
+/// Tells the editor what the answer says about the displayed step.
+#[hook]
+fn use_measure(shown: &Shown) {
+    let is_impossible = shown.step().is_some_and(|step| step.outcome == Outcome::Impossible);
+    let extent = Extent { step: shown.position(), moves: shown.move_count(), is_impossible };
+    let (dispatch, is_due) = (shown.dispatch.clone(), shown.is_current && !shown.editor.is_measured());
+    use_effect(move || {
+        if is_due {
+            dispatch.emit(BoardAction::Measured(extent).into());
+        }
+    });
 }
 
 /// Goes to the next step when people have had the time to read this one.

@@ -14,7 +14,9 @@ use crate::widgets::list;
 impl State {
     pub(in crate::state) fn reduce_whiteboard(&mut self, action: BoardAction) {
         self.run.version += 1;
-        self.notice = None;
+        if !matches!(action, BoardAction::Measured(_)) {
+            self.notice = None;
+        }
 
         match action {
             BoardAction::Open(draft) => self.open_whiteboard(draft),

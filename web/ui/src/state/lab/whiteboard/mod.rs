@@ -10,6 +10,7 @@ mod link;
 mod tests;
 mod unread;
 mod versions;
+mod walk;
 mod what_if;
 
 use std::rc::Rc;
@@ -22,6 +23,8 @@ pub(crate) use self::edit::Edit;
 pub(crate) use self::link::WHITEBOARD;
 pub(crate) use self::unread::Repair;
 pub(crate) use self::versions::Versions;
+pub(crate) use self::walk::Extent;
+use self::walk::Walk;
 use self::what_if::Finding;
 pub(crate) use self::what_if::Rules;
 use crate::widgets::count;
@@ -45,6 +48,7 @@ pub(crate) struct Editor {
     pub(crate) search: Option<usize>,
     /// The last result of that search, which may be about another text.
     finding: Option<Rc<Finding>>,
+    walk: Walk,
     earlier: Vec<Draft>,
     later: Vec<Draft>,
     /// The line of the last change, if that was typed. Undo removes all typing in one line together.
@@ -85,9 +89,15 @@ pub(crate) enum BoardAction {
     /// Shows the decisive step of the harmful run.
     PlayFinding(Rules),
     Choose(Chosen),
+    /// Shows the end of a step.
     GoTo(usize),
-    /// Goes to the next step, and keeps playing.
+    /// Goes to the next move, which may be the first move of the next step.
+    Next,
+    Back,
+    /// Goes to the next move, and keeps playing.
     Advance,
+    /// The answer for the displayed step has arrived.
+    Measured(Extent),
     Play,
     Pause,
     Undo,
@@ -104,6 +114,7 @@ impl Editor {
             loss: None,
             search: None,
             finding: None,
+            walk: Walk::default(),
             earlier: Vec::new(),
             later: Vec::new(),
             typed: None,
@@ -150,8 +161,11 @@ impl Editor {
             BoardAction::Searched(harm) => self.take_result(harm),
             BoardAction::PlayFinding(rules) => self.play_finding(rules),
             BoardAction::GoTo(step) => self.go_to(step),
+            BoardAction::Next => self.next(),
+            BoardAction::Back => self.back(),
             BoardAction::Advance => self.advance(),
-            BoardAction::Play => self.is_playing = true,
+            BoardAction::Measured(extent) => self.measure(extent),
+            BoardAction::Play => self.play(),
 
             // These move between the whiteboard and the run, which is the reducer's job.
             BoardAction::Open(_)
@@ -193,11 +207,6 @@ impl Editor {
         self.loss = is_loss.then(|| "Undo restores the previous text.".to_owned());
     }
 
-    fn go_to(&mut self, step: usize) {
-        self.draft.step = step.min(self.last_step());
-        self.is_playing = false;
-    }
-
     /// Takes a typed text, and shows its effect: the start for "Logs", and the caret's step for "Then".
     fn type_in(&mut self, caret: FieldLine, text: String) {
         let mut draft = self.draft.clone();
@@ -233,7 +242,7 @@ impl Editor {
         self.draft.chosen.entry = written.or(self.draft.chosen.entry);
     }
 
-    /// Puts lines in the place of `removed` steps after `step`, and goes to the first new line.
+    /// Puts lines in the place of `removed` steps after `step`, and plays the first new line.
     fn splice(&mut self, step: usize, removed: usize, lines: &[String]) {
         let logs = Draft::of(&self.draft.text()).logs;
         let mut steps = Vec::from_iter(self.board.lines.iter().map(ToString::to_string));
@@ -245,24 +254,21 @@ impl Editor {
             draft.logs = Draft::of_board(&self.board).logs;
         }
         self.replace(draft);
+        self.play_step();
     }
 
     fn prove(&mut self, step: usize, lines: &[String]) {
         let later = self.board.lines.get(step..).unwrap_or_default();
         let is_written = later.len() >= lines.len() && later.iter().zip(lines).all(|(old, new)| old.text == *new);
         if is_written {
-            return self.go_to(step + 1);
+            self.go_to(step + 1);
+            return self.play_step();
         }
 
         let removed = later.len();
         self.splice(step, removed, lines);
         let restored = count(removed as u64, "replaced line", "replaced lines");
         self.loss = (removed > 0).then(|| format!("Undo restores {restored}."));
-    }
-
-    fn advance(&mut self) {
-        self.go_to(self.draft.step + 1);
-        self.is_playing = self.draft.step < self.last_step();
     }
 
     fn undo(&mut self) {
