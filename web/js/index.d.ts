@@ -111,6 +111,7 @@ export type {
   Vote,
   VoteRefusal,
   Whiteboard,
+  WhiteboardAllEntries,
   WhiteboardAnswer,
   WhiteboardAssumption,
   WhiteboardBallot,
@@ -132,7 +133,9 @@ export type {
   WhiteboardState,
   WhiteboardStep,
   WhiteboardUnread,
+  WhiteboardUnused,
   WhiteboardVote,
+  WhiteboardWithoutLeader,
   WriteId,
   WriteTimes,
 } from "./pkg/raftarium.js";

@@ -119,6 +119,7 @@ pub(super) fn board(logs: impl IntoIterator<Item = Vec<Term>>) -> Board {
         members: Members::Fixed,
         lines: Vec::new(),
         unread: Vec::new(),
+        unused: Vec::new(),
         newcomers: Vec::new(),
         changes: raftarium_core::Mistakes::NONE,
         change_lines: Vec::new(),

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use raftarium_core::{LogIndex, Term};
 use serde::{Deserialize, Serialize};
 
-use super::read::Unread;
+use super::read::{Unread, Unused};
 use crate::outlook::Fate;
 
 /// All that a whiteboard says at one step.
@@ -16,6 +16,13 @@ pub struct Answer {
     /// The lines that were not understood. All other answers leave them out.
     #[serde(default)]
     pub unread: Vec<Unread>,
+    /// The prose that the whiteboard doesn't interpret. Compare it with `situation`.
+    #[serde(default)]
+    pub unused: Vec<Unused>,
+    /// The words with which the headlines about elections and entries begin, such as "With all five servers running". They go
+    /// on with the partition or the leader. Empty if the text has no prose, because nothing can then contradict the logs.
+    #[serde(default)]
+    pub situation: String,
     /// The answer to the board's question.
     #[serde(default)]
     pub verdict: String,
@@ -34,6 +41,9 @@ pub struct Answer {
     pub election: ElectionAnswer,
     /// The different entries, by index and term.
     pub entries: Vec<EntryAnswer>,
+    /// Which entries are committed, are safe and can be lost, in words.
+    #[serde(default)]
+    pub all_entries: AllEntries,
     /// The servers.
     pub servers: Vec<ServerAnswer>,
     /// The evidence for `possible`.
@@ -50,6 +60,18 @@ pub struct Answer {
     pub first_index: u64,
     /// The sentences above the logs.
     pub question: Vec<String>,
+}
+
+/// The answers about all entries, in words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AllEntries {
+    /// Which entries are committed.
+    pub committed: String,
+    /// Which entries every later leader has.
+    pub safe: String,
+    /// Which entries can be lost.
+    pub can_be_lost: String,
 }
 
 /// The future of an entry.
@@ -109,10 +131,23 @@ pub struct ServerAnswer {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ElectionAnswer {
-    /// The answer for the present, in one sentence.
+    /// The answer for the present, in one sentence. A second sentence states `without_leader`.
     pub headline: String,
     /// The cast votes, the servers that can win later, and the rule.
     pub reason: String,
+    /// Who can win if the marked leader crashes. `None` if no such leader runs, or if the whiteboard can't tell.
+    #[serde(default)]
+    pub without_leader: Option<WithoutLeader>,
+}
+
+/// The election after a crash of the leader.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct WithoutLeader {
+    /// The name of the leader.
+    pub leader: String,
+    /// The servers that can win without it.
+    pub can_win: Vec<String>,
 }
 
 /// The votes that a server can get without a restart and without healing a partition.

@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 
 use super::answer::{Assumption, Role, State};
 use super::board::{Board, Status, id_of};
-use super::caveats::ONLY_THE_BOARD;
 use crate::model::order::Order;
 use crate::model::text::subject;
 
@@ -52,7 +51,8 @@ pub(super) fn of(board: &Board, states: &[State]) -> Vec<Assumption> {
         &format!("Add the step “{first} appends an entry”."),
     ));
     if !board.question.is_empty() {
-        assumptions.push(assume(ONLY_THE_BOARD.into(), &format!("Add a step such as “{first} crashes”.")));
+        let text = "Only logs and steps count, not conditions in the question.";
+        assumptions.push(assume(text.into(), &format!("Add a step such as “{first} crashes”.")));
     }
     assumptions
 }

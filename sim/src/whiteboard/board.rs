@@ -8,7 +8,7 @@ use core::fmt::{self, Write};
 use raftarium_core::{EntryId, LogIndex, Mistakes, NodeId, Term};
 
 use super::names::Names;
-use super::read::{UNKNOWN, Unread, is_status, needs_role};
+use super::read::{UNKNOWN, Unread, Unused, is_status, needs_role};
 use super::step::Step;
 use crate::outlook::log::Log;
 
@@ -41,6 +41,9 @@ pub struct Board {
     pub lines: Vec<Line>,
     /// The lines that were not understood. Those below the logs are also in `lines`.
     pub unread: Vec<Unread>,
+    /// The prose around the logs that is no question, with the notes and remarks at the logs. To write the board as a
+    /// text, `question` and `lines` have these words too.
+    pub unused: Vec<Unused>,
     /// The numbers of the lines that change a rule, from 1.
     #[doc(hidden)]
     pub change_lines: Vec<usize>,

@@ -4,7 +4,7 @@
 //! (§5.3). The leader learns this only later, from the replies, so the commit indexes of the servers tell too little.
 //!
 //! The logs of a text also have a past that the text doesn't show. An earlier leader may have committed one of their
-//! entries, so the whiteboard calls such an entry "not committed" only if it can still be lost.
+//! entries, so the whiteboard calls such an entry "not committed" only if it can still be lost, or is not on a majority.
 
 use alloc::vec::Vec;
 
@@ -87,19 +87,24 @@ impl Commitments {
 fn undecided(board: &Board) -> Vec<Log> {
     let logs = board.logs();
 
-    // If the text may lack copies or servers, then any entry may be committed.
-    let has_all_logs = board.unread.is_empty() && board.servers.iter().all(|server| !server.is_unknown);
-    let logs_fit = logs.iter().all(|log| logs.iter().all(|other| log.fits(other)));
-    if !has_all_logs || !logs_fit || board.members != Members::Fixed {
+    // If the text may lack servers, or if they had other majorities, then any entry may be committed.
+    if !board.unread.is_empty() || board.members != Members::Fixed {
         return logs;
     }
 
-    // A committed entry is safe, so only the safe beginning of each log is in question.
-    let outlook = Outlook::at_rest(&logs);
+    // No server deletes a committed entry, so it is still on a majority. It is also safe, which only whole logs can show.
+    let unknown = board.servers.iter().filter(|server| server.is_unknown).count();
+    let logs_fit = logs.iter().all(|log| logs.iter().all(|other| log.fits(other)));
+    let outlook = (unknown == 0 && logs_fit).then(|| Outlook::at_rest(&logs));
+    let may_be_committed = |id: &EntryId| {
+        let copies = logs.iter().filter(|log| log.contains(*id)).count();
+        copies + unknown >= majority(logs.len()) && outlook.as_ref().is_none_or(|outlook| outlook.is_safe(*id))
+    };
+
     let mut beginnings = Vec::new();
     for log in &logs {
-        let last_safe = log.entries().take_while(|id| outlook.is_safe(*id)).last();
-        beginnings.extend(last_safe.map(|id| log.prefix(id.index)));
+        let last = log.entries().take_while(may_be_committed).last();
+        beginnings.extend(last.map(|id| log.prefix(id.index)));
     }
     beginnings
 }

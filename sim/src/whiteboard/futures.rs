@@ -7,9 +7,11 @@ use alloc::vec::Vec;
 use raftarium_core::EntryId;
 
 use super::answer::{EntryAnswer, Role, ServerAnswer, State};
-use super::board::{Board, Members, id_of};
+use super::board::{Board, Members, Status, id_of};
+use super::elections::Electorate;
 use super::names::Names;
 use super::proof::{self, Goal, Opening};
+use super::situation::Preface;
 use super::stage::ManualWorld;
 use super::standing::{Commit, Standing};
 use super::step::Step;
@@ -72,8 +74,8 @@ impl<'a> Futures<'a> {
     }
 
     /// Adds the steps that elect each server, and tells whether a loser can win later.
-    pub(super) fn add_to(&self, servers: &mut [ServerAnswer]) {
-        self.add_plans(servers);
+    pub(super) fn add_to(&self, servers: &mut [ServerAnswer], electorate: &Electorate<'_>) {
+        self.add_plans(servers, electorate);
 
         // Plans need Raft's rules and fixed members, and they heal a partition first. A winner of the present needs no plan.
         let Some(stage) = self.stage else { return };
@@ -91,7 +93,7 @@ impl<'a> Futures<'a> {
         }
     }
 
-    fn add_plans(&self, servers: &mut [ServerAnswer]) {
+    fn add_plans(&self, servers: &mut [ServerAnswer], electorate: &Electorate<'_>) {
         let Some((_, outlook)) = self.plannable() else { return };
         for (position, server) in servers.iter_mut().enumerate() {
             let log = &outlook.cluster(0).logs[position];
@@ -109,21 +111,22 @@ impl<'a> Futures<'a> {
             };
             if later.is_some() && server.state.role != Role::Down && !server.elected_by.is_empty() {
                 let (votes, all) = (server.now.votes, server.votes.len());
-                server.headline = format!("{} can't win yet: it gets {votes} of {all} votes.", server.name);
+                let chances = format!("{} can't win yet: it gets {votes} of {all} votes.", server.name);
+                server.headline = electorate.headline(position, &server.now, &chances);
             }
             later.into_iter().for_each(|later| server.reason += &format!(" {later}"));
         }
     }
 
-    pub(super) fn entries(&self, states: &[State], board: &Board) -> Vec<EntryAnswer> {
+    pub(super) fn entries(&self, states: &[State], board: &Board, preface: &Preface) -> Vec<EntryAnswer> {
         let cells = states.iter().flat_map(|state| &state.log).filter(|cell| cell.index.0 >= board.first_index);
         let mut ids = Vec::from_iter(cells.map(|cell| (cell.index, cell.term)));
         ids.sort_unstable();
         ids.dedup();
-        ids.into_iter().map(|(index, term)| self.entry(EntryId::new(index, term), states, board)).collect()
+        ids.into_iter().map(|(index, term)| self.entry(EntryId::new(index, term), states, board, preface)).collect()
     }
 
-    fn entry(&self, id: EntryId, states: &[State], board: &Board) -> EntryAnswer {
+    fn entry(&self, id: EntryId, states: &[State], board: &Board, preface: &Preface) -> EntryAnswer {
         let mut holders = Vec::new();
         let mut copies = Vec::new();
         for (state, name) in states.iter().zip(self.names.all()) {
@@ -160,6 +163,7 @@ impl<'a> Futures<'a> {
             is_on_majority: copies.iter().filter(|(state, _)| !state.is_outside).count() >= majority(members),
             may_have_more_copies: is_from_start && board.servers.iter().any(|server| server.is_unknown),
             has_changed_rule: !board.changes.is_empty(),
+            has_stated_role: board.servers.iter().any(|server| server.status != Status::Follower),
         };
         let verdict = if board.asks_about_commit() { standing.verdict_on_commit() } else { standing.verdict() };
 
@@ -170,7 +174,7 @@ impl<'a> Futures<'a> {
             committed,
             may_be_committed: standing.commit == Commit::Undecided,
             holders,
-            headline: format!("Entry {} of term {} {verdict}.", id.index, id.term),
+            headline: preface.before_word(&format!("entry {} of term {} {verdict}.", id.index, id.term)),
             reason,
             commitment: standing.commitment(),
             lost_by,

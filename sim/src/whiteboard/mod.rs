@@ -23,8 +23,8 @@
 //!    the stated votes and commit indexes.
 //! 3. `proof.rs` writes histories and plans as steps, and `stage/` plays steps on the core.
 //!    `commitment.rs` tells which entries are committed after each step.
-//! 4. `verdict.rs` selects the answer that the question asks for, and `copy/` formats it for
-//!    export.
+//! 4. `situation.rs` states what each headline holds for. `verdict.rs` selects the answer that the
+//!    question asks for, and `copy/` formats it for export.
 
 mod answer;
 mod assumptions;
@@ -35,17 +35,20 @@ pub mod changes;
 mod commitment;
 mod copy;
 mod elections;
+mod entries;
 mod examples;
 mod flaws;
 mod futures;
 mod harm;
 mod history;
+mod mark;
 mod moment;
 mod names;
 mod origin;
 mod past;
 mod proof;
 mod read;
+mod situation;
 mod stage;
 mod standing;
 mod step;
@@ -61,8 +64,8 @@ use alloc::vec::Vec;
 use raftarium_core::Instant;
 
 pub use self::answer::{
-    Answer, Assumption, Ballot, Cell, ElectionAnswer, EntryAnswer, MessageAnswer, OriginAnswer, Outcome, Place,
-    Present, Role, ServerAnswer, Stance, State, StepAnswer, Vote,
+    AllEntries, Answer, Assumption, Ballot, Cell, ElectionAnswer, EntryAnswer, MessageAnswer, OriginAnswer, Outcome,
+    Place, Present, Role, ServerAnswer, Stance, State, StepAnswer, Vote, WithoutLeader,
 };
 #[cfg(feature = "lessons")]
 pub(crate) use self::board::id_of;
@@ -73,12 +76,17 @@ use self::elections::Electorate;
 pub use self::examples::{EXAMPLES, Example};
 use self::futures::Futures;
 pub use self::harm::{Harm, HarmKind, HarmProgress, HarmSearch, OwnRule};
+#[doc(hidden)]
+pub use self::mark::mark;
 use self::origin::Origin;
 pub(crate) use self::origin::OriginVerdict;
 #[doc(hidden)]
 pub use self::read::upgrade_from;
-pub use self::read::{ReadError, TEXT_MAX, Unread, read, upgrade};
+pub use self::read::{ReadError, TEXT_MAX, Unread, Unused, read, upgrade};
+use self::situation::Situation;
 use self::stage::{Call, ManualWorld, Refusal, Report};
+#[doc(hidden)]
+pub use self::subject::Property;
 pub use self::verdict::Subject;
 use crate::model::text::count;
 use crate::outlook::plan::Reign;
@@ -205,14 +213,18 @@ impl Whiteboard {
     #[must_use]
     pub fn answer(&self) -> Answer {
         let names = self.board.names();
-        let states = &self.frames[..self.step].last().unwrap_or(&self.start).states;
+        let states = self.states();
         let futures = Futures::of(self.stage.as_ref().ok(), &names, self.board.members);
-        let electorate = Electorate::new(&self.board, states, self.stage.as_ref().ok());
+        let electorate = Electorate::new(&self.board, states, self.step, self.stage.as_ref().ok());
         let mut servers = electorate.servers();
-        futures.add_to(&mut servers);
+        futures.add_to(&mut servers, &electorate);
+        let preface = self.situation().of_entries();
+        let entries = futures.entries(states, &self.board, &preface);
 
         let mut answer = Answer {
             unread: self.board.unread.clone(),
+            unused: self.board.unused.clone(),
+            situation: self.situation().phrase(),
             verdict: String::new(),
             cluster: electorate.cluster(),
             possible: match self.origin.verdict {
@@ -227,7 +239,8 @@ impl Whiteboard {
                 .collect(),
             can_win_now: electorate.winners(&servers),
             election: electorate.summary(&servers),
-            entries: futures.entries(states, &self.board),
+            all_entries: AllEntries::of(&entries, &preface),
+            entries,
             servers,
             origin: self.origin_answer(),
             assumptions: assumptions::of(&self.board, &self.start.states),
@@ -239,6 +252,18 @@ impl Whiteboard {
         };
         answer.verdict = self.verdict(self.asked(&answer), &answer);
         answer
+    }
+
+    fn states(&self) -> &[State] {
+        &self.frames[..self.step].last().unwrap_or(&self.start).states
+    }
+
+    fn situation(&self) -> Situation<'_> {
+        Situation::new(&self.board, self.states(), self.step)
+    }
+
+    fn situation_at_start(&self) -> Situation<'_> {
+        Situation::new(&self.board, &self.start.states, 0)
     }
 
     /// Returns the number of lines up to the current step. An impossible line after it is an answer, too.
@@ -277,6 +302,7 @@ impl Whiteboard {
         } else {
             "The logs at the start"
         };
+        let cluster = self.situation_at_start().of_origin();
         let (headline, reason, entries) = match &self.origin.verdict {
             OriginVerdict::Possible(reigns) if reigns.is_empty() => {
                 ("Each cluster begins with empty logs.".into(), String::new(), Vec::new())
@@ -295,7 +321,7 @@ impl Whiteboard {
                     count(reigns.len() as u64, "election", "elections"),
                     deposed.collect::<String>()
                 );
-                (format!("{logs} can arise."), reason, Vec::new())
+                (format!("{logs} can arise{cluster}."), reason, Vec::new())
             }
             OriginVerdict::Impossible(flaw) | OriginVerdict::Contradictory(flaw) => {
                 let (mut sentences, mut places) = (Vec::new(), Vec::new());
@@ -316,11 +342,13 @@ impl Whiteboard {
                     sentences.push("The other answers are about servers that start with these logs anyway.".into());
                 }
                 let rules = if self.board.changes.is_empty() { "" } else { " under Raft's own rules" };
-                (format!("{logs} can't arise{rules}."), sentences.join(" "), places)
+                (format!("{logs} can't arise{cluster}{rules}."), sentences.join(" "), places)
             }
-            OriginVerdict::Unknown(reason) => {
-                (format!("{logs} may or may not arise: the whiteboard can't tell."), reason.to_string(), Vec::new())
-            }
+            OriginVerdict::Unknown(reason) => (
+                format!("{logs} may or may not arise{cluster}: the whiteboard can't tell."),
+                reason.to_string(),
+                Vec::new(),
+            ),
         };
 
         OriginAnswer {

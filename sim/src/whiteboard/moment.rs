@@ -84,6 +84,7 @@ impl Board {
             members,
             lines: Vec::new(),
             unread: Vec::new(),
+            unused: Vec::new(),
             newcomers: Vec::new(),
             changes,
             change_lines: Vec::new(),

@@ -10,7 +10,7 @@ use crate::model::address::position;
 use crate::model::naming::Naming;
 
 /// The names of S1, S2 and so on.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Names(Vec<String>);
 
 impl Names {

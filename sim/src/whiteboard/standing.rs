@@ -15,6 +15,8 @@ pub(super) struct Standing {
     /// Whether the entry may also be in logs that the text doesn't show.
     pub(super) may_have_more_copies: bool,
     pub(super) has_changed_rule: bool,
+    /// Whether the text marks a leader, or a crashed server that may have been the leader.
+    pub(super) has_stated_role: bool,
 }
 
 /// Whether an entry is committed.
@@ -74,9 +76,10 @@ impl Standing {
                 "A leader has copied an entry of its own term to a majority, which commits that entry and all earlier \
                  entries (§5.3). The servers may not know this yet, and apply the entry only when they do.",
             ),
-            (Commit::Undecided, Fate::Safe) => String::from(
+            (Commit::Undecided, Fate::Safe) => format!(
                 "Safe is not the same as committed. The logs don't show whether a leader has copied this entry, or a \
-                 later entry, to a majority during the entry's own term (§5.4.2). It helps to state the leader.",
+                 later entry, to a majority during the entry's own term (§5.4.2). It helps to state {}.",
+                if self.has_stated_role { "a commit index" } else { "the leader" }
             ),
             (Commit::Undecided, _) if self.may_have_more_copies => {
                 "Without all logs, the whiteboard can't tell whether it is committed.".into()

@@ -1,4 +1,6 @@
-//! Finds the entry and the server that a question names.
+//! Finds what a question asks about: an entry, a server, or a property of all entries.
+//!
+//! These words only choose which answer comes first. They never change an answer.
 
 use alloc::format;
 use alloc::string::String;
@@ -9,36 +11,63 @@ use raftarium_core::{EntryId, LogIndex, Term};
 use super::answer::Answer;
 use super::board::Board;
 use super::names::{after_any, take_number};
-use super::read::{command, is_in_word};
+use super::read::{asks, command, is_in_word, sentences};
 use crate::model::address::position;
 
-/// As in "Which entries are safe?".
-pub(super) const ENTRY_WORDS: [&str; 7] = ["entries", "lost", "safe", "commit", "committed", "doomed", "overwritten"];
-/// As in "Is entry 7 committed?" and "Which entries may S2 apply?".
-const COMMIT_WORDS: [&str; 5] = ["commit", "committed", "commitindex", "apply", "applied"];
+/// As in "Who can win?" and "Why is there no leader?".
+const ELECTION_WORDS: [&str; 8] =
+    ["win", "wins", "elected", "no leader", "next leader", "new leader", "become leader", "become the leader"];
+/// The first property with a word in the question counts, so "Can a committed entry be lost?" is about losses.
+const PROPERTIES: [(Property, &[&str]); 3] = [
+    (Property::CanBeLost, &["lost", "lose", "overwritten", "replaced", "doomed"]),
+    (Property::Committed, &["commit", "committed", "commitindex", "apply", "applied"]),
+    (Property::Safe, &["safe", "survive"]),
+];
+
+/// What a question wants to know about entries.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Property {
+    /// Whether they are committed, or may be applied.
+    Committed,
+    /// Whether every later leader has them.
+    Safe,
+    /// Whether they can be lost.
+    CanBeLost,
+}
+
+/// One sentence that asks something.
+#[derive(Clone, Copy)]
+pub(super) struct Question<'a> {
+    board: &'a Board,
+    sentence: &'a str,
+}
 
 #[doc(hidden)]
 impl Board {
+    /// Returns the questions for a heading. The other sentences around the logs are in `unused`.
+    #[must_use]
+    pub fn asks(&self) -> Option<String> {
+        let questions = Vec::from_iter(self.sentences().filter(|sentence| asks(sentence)));
+        (!questions.is_empty()).then(|| questions.join(" "))
+    }
+
+    /// Returns the property of entries in the first question that names one.
+    #[must_use]
+    pub fn asked_property(&self) -> Option<Property> {
+        self.questions().into_iter().find_map(Question::property)
+    }
+
     /// Whether the question is about commits, and not about losses.
     #[must_use]
     pub fn asks_about_commit(&self) -> bool {
-        self.asks_with(&COMMIT_WORDS) && !self.asks_with(&["lost", "lose", "overwritten", "replaced"])
+        self.asked_property() == Some(Property::Committed)
     }
 
     /// Returns the entry in words such as "entry 2" or "index 2 of term 3". Of several entries at that index, it takes the one
     /// with the most copies. `None` if the question names no entry of the logs.
-    #[doc(hidden)]
     #[must_use]
     pub fn asked_entry(&self) -> Option<EntryId> {
-        self.asked_words().into_iter().find_map(|words| {
-            let (index, term) = index_and_term(words)?;
-            let copies =
-                self.servers.iter().filter_map(|server| server.log.get(usize::try_from(index).ok()?.checked_sub(1)?));
-            let terms =
-                Vec::from_iter(copies.map(|entry| entry.term).filter(|own| term.is_none_or(|term| *own == term)));
-            let most = terms.iter().max_by_key(|term| terms.iter().filter(|other| other == term).count())?;
-            Some(EntryId::new(LogIndex(index), *most))
-        })
+        self.questions().into_iter().find_map(Question::entry_at_start)
     }
 
     /// Like [`asked_entry`](Self::asked_entry), but also finds the entries of steps, and an entry by its command. The error
@@ -46,14 +75,101 @@ impl Board {
     #[must_use]
     pub fn asked_entry_in(&self, answer: &Answer) -> Option<Result<EntryId, String>> {
         // A later question about one entry doesn't displace "Which entries are committed?".
-        if self.asks_first_about_all_entries() {
+        let mut questions = self.questions().into_iter().take_while(|question| !question.is_about_all_entries());
+        questions.find_map(|question| question.entry_in(answer))
+    }
+
+    /// Returns the position of the server that the question asks about.
+    #[must_use]
+    pub fn asked_server(&self) -> Option<usize> {
+        self.questions().into_iter().find_map(Question::server)
+    }
+
+    /// Returns the first term that the question names.
+    pub(super) fn asked_term(&self) -> Option<Term> {
+        self.questions().into_iter().flat_map(Question::tails).find_map(leading_term)
+    }
+
+    /// Returns the sentences with a question mark. An exercise without any ends with its task, such as "List the servers
+    /// that can win.", and a story can have its question below the last step.
+    pub(super) fn questions(&self) -> Vec<Question<'_>> {
+        let question = |sentence| Question { board: self, sentence };
+        let mut questions = Vec::from_iter(self.sentences().filter(|sentence| asks(sentence)).map(question));
+        if !questions.is_empty() {
+            return questions;
+        }
+
+        let last_step = self.lines.iter().rposition(|line| line.step.is_some());
+        let below = self.lines[last_step.map_or(0, |last| last + 1)..].iter().flat_map(|line| sentences(&line.note));
+        questions.extend(below.filter(|sentence| asks(sentence)).map(question));
+        if questions.is_empty() && last_step.is_none() {
+            let tasks = self.sentences().map(question);
+            questions.extend(tasks.filter(|task| task.is_about_election() || task.property().is_some()).last());
+        }
+        questions
+    }
+
+    fn sentences(&self) -> impl Iterator<Item = &str> {
+        self.question.iter().flat_map(|passage| sentences(passage))
+    }
+}
+
+impl<'a> Question<'a> {
+    /// Whether the sentence has one of these phrases, as whole words.
+    pub(super) fn has(self, phrases: &[&str]) -> bool {
+        let words = self.sentence.to_ascii_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), " ");
+        let words = format!(" {words} ");
+        phrases.iter().any(|phrase| words.contains(&format!(" {phrase} ")))
+    }
+
+    pub(super) fn property(self) -> Option<Property> {
+        PROPERTIES.into_iter().find(|(_, words)| self.has(words)).map(|(property, _)| property)
+    }
+
+    pub(super) fn is_about_election(self) -> bool {
+        self.has(&ELECTION_WORDS)
+    }
+
+    pub(super) fn is_about_entries(self) -> bool {
+        self.property().is_some() || self.has(&["entries"])
+    }
+
+    pub(super) fn is_about_all_entries(self) -> bool {
+        self.has(&["which entries", "what entries", "which log entries"])
+    }
+
+    /// Returns the server after a verb such as "can", or else the first server. "If S1 crashes, can S2 win?" is about S2.
+    pub(super) fn server(self) -> Option<usize> {
+        let names = self.board.names();
+        // Other spellings of "(a)" and "Leader" are ordinary words, and "(a) Who wins?" is a part of an exercise.
+        let exact = |words: &str| {
+            let (server, rest) = names.take(words)?;
+            (words.starts_with(names.of(server)) && !rest.starts_with(char::is_uppercase)).then_some(position(server))
+        };
+        let after_verb = |words| exact(after_any(words, &["can", "could", "will", "would"])?);
+        self.tails().find_map(after_verb).or_else(|| self.tails().find_map(exact))
+    }
+
+    fn entry_at_start(self) -> Option<EntryId> {
+        self.tails().find_map(|words| {
+            let (index, term) = index_and_term(words)?;
+            let place = usize::try_from(index).ok()?.checked_sub(1)?;
+            let copies = self.board.servers.iter().filter_map(|server| server.log.get(place));
+            let terms =
+                Vec::from_iter(copies.map(|entry| entry.term).filter(|own| term.is_none_or(|term| *own == term)));
+            let most = terms.iter().max_by_key(|term| terms.iter().filter(|other| other == term).count())?;
+            Some(EntryId::new(LogIndex(index), *most))
+        })
+    }
+
+    /// Returns the one entry that the sentence names, or a sentence which says that it is in no log.
+    pub(super) fn entry_in(self, answer: &Answer) -> Option<Result<EntryId, String>> {
+        if self.is_about_all_entries() {
             return None;
         }
-        let Some((index, term)) = self.asked_words().into_iter().find_map(index_and_term) else {
-            return self.asked_command(answer);
-        };
+        let Some((index, term)) = self.tails().find_map(index_and_term) else { return self.entry_by_command(answer) };
 
-        let at_start = self.asked_entry().filter(|entry| entry.index.0 == index && index >= self.first_index);
+        let at_start = self.entry_at_start().filter(|entry| entry.index.0 == index && index >= self.board.first_index);
         let fitting =
             answer.entries.iter().filter(|entry| entry.index.0 == index && term.is_none_or(|term| entry.term == term));
         let current =
@@ -63,20 +179,14 @@ impl Board {
         Some(at_start.or(current).ok_or_else(|| format!("No log shows entry {index}{of_term}.")))
     }
 
-    /// Whether the first question is "Which entries …?".
-    pub(super) fn asks_first_about_all_entries(&self) -> bool {
-        let first = self.sentences().find(|sentence| sentence.ends_with('?')).unwrap_or_default().to_ascii_lowercase();
-        first.contains("which entries") || first.contains("what entries")
-    }
-
     /// Finds the newest entry with the command in "Is x=1 committed?".
-    fn asked_command(&self, answer: &Answer) -> Option<Result<EntryId, String>> {
+    fn entry_by_command(self, answer: &Answer) -> Option<Result<EntryId, String>> {
         // "Can a client read x=1?" is not about the fate of an entry.
-        if !self.asks_with(&ENTRY_WORDS) {
+        if !self.is_about_entries() {
             return None;
         }
 
-        for words in self.asked_words().into_iter().map(command) {
+        for words in self.tails().map(command) {
             let word = words.split(' ').next().unwrap_or_default().trim_matches(|letter| !is_in_word(letter));
             let Some((key, _)) = word.split_once(['=', '←', '<']) else { continue };
 
@@ -93,44 +203,10 @@ impl Board {
         None
     }
 
-    /// Returns the first term that the question names.
-    pub(super) fn asked_term(&self) -> Option<Term> {
-        self.asked_words().into_iter().find_map(leading_term)
-    }
-
-    /// Whether a sentence with a question mark has one of these phrases, as whole words.
-    pub(super) fn asks_with(&self, phrases: &[&str]) -> bool {
-        let mut words = String::from(" ");
-        for sentence in self.sentences().filter(|sentence| sentence.ends_with('?')) {
-            words += &sentence.to_ascii_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), " ");
-        }
-        phrases.iter().any(|phrase| words.contains(&format!(" {phrase} ")))
-    }
-
-    pub(super) fn sentences(&self) -> impl Iterator<Item = &str> {
-        self.question.iter().flat_map(|line| line.split_inclusive(['.', '?']))
-    }
-
-    /// Returns the position of the first server that the question names.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn asked_server(&self) -> Option<usize> {
-        let names = self.names();
-        // Other spellings of "(a)" and "Leader" are ordinary words.
-        let exact = |words: &str| {
-            names.take(words).map(|(server, _)| server).filter(|server| words.starts_with(names.of(*server)))
-        };
-        self.asked_words().into_iter().find_map(exact).map(position)
-    }
-
-    /// Returns the rest of each sentence with a question mark, from each of its words on.
-    fn asked_words(&self) -> Vec<&str> {
-        let sentences = self.question.iter().flat_map(|line| line.split_inclusive(['.', '?', '？', ':']));
-        let questions = sentences.filter(|sentence| sentence.ends_with(['?', '？']));
-        let starts = |question: &str| {
-            Vec::from_iter([0].into_iter().chain(question.match_indices(' ').map(|(space, _)| space + 1)))
-        };
-        questions.flat_map(|question| starts(question).into_iter().map(move |start| &question[start..])).collect()
+    /// Returns the rest of the sentence from each of its words on. The words before a colon are only a title.
+    fn tails(self) -> impl Iterator<Item = &'a str> {
+        let words = self.sentence.rsplit(':').next().unwrap_or_default();
+        [0].into_iter().chain(words.match_indices(' ').map(|(space, _)| space + 1)).map(|start| &words[start..])
     }
 }
 

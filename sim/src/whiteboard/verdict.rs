@@ -10,18 +10,14 @@ use alloc::vec::Vec;
 use raftarium_core::EntryId;
 
 use super::Whiteboard;
-use super::answer::{Answer, EntryAnswer};
+use super::answer::Answer;
+use super::entries::losses;
+use super::situation::capitalized;
 use super::stage::effects::{Change, Effect};
 use super::step::Deed;
-use super::subject::ENTRY_WORDS;
-use crate::model::order::Order;
+use super::subject::{Property, Question};
 use crate::model::rule::Rule;
-use crate::model::text::list;
-use crate::outlook::Fate;
 
-/// As in "Who can win?" and "Why is there no leader?".
-const ELECTION_WORDS: [&str; 7] =
-    ["win", "wins", "elected", "no leader", "next leader", "become leader", "become the leader"];
 /// As in "Can three servers have these logs?".
 const ORIGIN_WORDS: [&str; 6] = ["arise", "occur", "possible", "valid", "these logs", "this log"];
 /// The guarantees in Figure 3 of the paper.
@@ -60,16 +56,11 @@ pub enum Subject {
     Steps,
 }
 
-impl Subject {
-    /// Whether the answer tells what has happened, which no condition in the question can change.
-    pub(super) const fn is_about_past(self) -> bool {
-        matches!(self, Self::Origin | Self::Steps)
-    }
-}
-
 impl Whiteboard {
-    /// Returns the subject of the board's question. It stays [`Subject::Asked`] if nothing selects a single answer.
-    pub(super) fn asked(&self, answer: &Answer) -> Subject {
+    /// Returns the subject of the board's first question. It stays [`Subject::Asked`] if nothing selects a single answer.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn asked(&self, answer: &Answer) -> Subject {
         // The other answers mean little if the board can't happen, or if it has already done harm.
         if answer.possible == Some(false) {
             return Subject::Origin;
@@ -78,63 +69,85 @@ impl Whiteboard {
             return Subject::Steps;
         }
 
-        let entry = self.board.asked_entry_in(answer);
+        let first = self.board.questions().into_iter().find_map(|question| self.subject_of(question, answer));
+        let tells_story = !self.board.question.is_empty() && self.last_played().is_some();
+        first.unwrap_or(if tells_story { Subject::Steps } else { Subject::Asked })
+    }
+
+    fn subject_of(&self, question: Question<'_>, answer: &Answer) -> Option<Subject> {
+        let entry = question.entry_in(answer);
+        let has_story = self.last_played().is_some();
+
         if let Some(Ok(entry)) = entry {
-            Subject::Entry(entry)
-        } else if self.board.asks_first_about_all_entries() && self.board.asks_about_commit() {
-            Subject::Entries
-        } else if self.board.asks_with(&ELECTION_WORDS) {
-            match self.board.asked_server() {
-                // "Who can win after S1 crashes?" is not about S1.
-                Some(server) if !self.board.asks_with(&["who", "which"]) => Subject::Candidate(server),
-                _ => Subject::Elections,
-            }
-        } else if entry.is_some() && (self.board.asks_with(&ENTRY_WORDS) || self.last_played().is_none()) {
-            Subject::AbsentEntry
-        } else if !self.board.question.is_empty() && self.last_played().is_some() {
-            Subject::Steps
-        } else if self.board.asks_with(&ENTRY_WORDS) || self.board.asks_about_commit() {
-            Subject::Entries
-        } else if self.board.asks_with(&ORIGIN_WORDS) {
-            Subject::Origin
+            Some(Subject::Entry(entry))
+        } else if question.is_about_all_entries() && question.property().is_some() {
+            Some(Subject::Entries)
+        } else if question.is_about_election() {
+            // "Who can win after S1 crashes?" is not about S1.
+            let candidate = question.server().filter(|_| !question.has(&["who", "which", "servers", "nodes"]));
+            Some(candidate.map_or(Subject::Elections, Subject::Candidate))
+        } else if entry.is_some() && (question.is_about_entries() || !has_story) {
+            Some(Subject::AbsentEntry)
+        } else if has_story {
+            None
+        } else if question.property().is_none() && question.has(&ORIGIN_WORDS) {
+            Some(Subject::Origin)
         } else {
-            Subject::Asked
+            question.is_about_entries().then_some(Subject::Entries)
         }
     }
 
     /// States the answer about a subject, with the caveats that could reverse it.
     pub(super) fn verdict(&self, subject: Subject, answer: &Answer) -> String {
-        let mut sentences = if subject.is_about_past() { self.board.caveats_of_logs() } else { self.board.caveats() };
-        sentences.insert(0, self.statement(subject, answer));
+        let mut sentences = self.board.caveats();
+        sentences.insert(0, self.statement(subject, self.board.asked_property(), answer));
         sentences.join(" ")
     }
 
-    fn statement(&self, subject: Subject, answer: &Answer) -> String {
-        let election = &answer.election.headline;
-        match subject {
-            Subject::Asked | Subject::All => format!("{election} {}", losses(&answer.entries)),
-            Subject::Elections => election.clone(),
-            Subject::Candidate(server) => answer.servers.get(server).map_or(election, |it| &it.headline).clone(),
-            Subject::Entries if self.board.asks_about_commit() => answer.commits(),
-            Subject::Entries => losses(&answer.entries),
-            Subject::Entry(id) => match answer.entry(id) {
-                Some(entry) => entry.headline.clone(),
-                None => format!("Entry {} of term {} is in no server’s log now.", id.index, id.term),
-            },
-            Subject::AbsentEntry => match self.board.asked_entry_in(answer) {
-                Some(Err(absence)) => absence,
-                _ => losses(&answer.entries),
-            },
-            Subject::Origin => answer.origin.headline.clone(),
-            Subject::Steps if self.told_steps() > self.step => {
-                format!("“{}” is impossible.", self.board.lines[self.step].text)
-            }
-            Subject::Steps => {
-                let names = self.board.names();
-                let sentences = Vec::from_iter(self.outcomes().iter().map(|effect| effect.text(names.naming())));
-                if sentences.is_empty() { "No step has changed anything.".into() } else { sentences.join(" Later, ") }
+    /// States the answers to the later parts of an exercise, which the verdict leaves out.
+    pub(super) fn further_statements(&self, answer: &Answer) -> Vec<String> {
+        let mut statements = Vec::from([self.statement(self.asked(answer), self.board.asked_property(), answer)]);
+        for question in self.board.questions() {
+            let Some(subject) = self.subject_of(question, answer) else { continue };
+            let statement = self.statement(subject, question.property(), answer);
+            if !statements.contains(&statement) {
+                statements.push(statement);
             }
         }
+        statements.split_off(1)
+    }
+
+    fn statement(&self, subject: Subject, property: Option<Property>, answer: &Answer) -> String {
+        let election = &answer.election.headline;
+        let about_entries = answer.about_entries(property.unwrap_or(Property::CanBeLost));
+        match subject {
+            Subject::Asked | Subject::All => format!("{election} {}", capitalized(&losses(&answer.entries))),
+            Subject::Elections => election.clone(),
+            Subject::Candidate(server) => answer.servers.get(server).map_or(election, |it| &it.headline).clone(),
+            Subject::Entries => about_entries.into(),
+            Subject::Entry(id) => match answer.entry(id) {
+                Some(entry) => entry.headline.clone(),
+                None => {
+                    let absence = format!("entry {} of term {} is in no server’s log now.", id.index, id.term);
+                    self.situation().of_entries().before_word(&absence)
+                }
+            },
+            Subject::AbsentEntry => {
+                let mut questions = self.board.questions().into_iter();
+                questions.find_map(|question| question.entry_in(answer)?.err()).unwrap_or_else(|| about_entries.into())
+            }
+            Subject::Origin => answer.origin.headline.clone(),
+            Subject::Steps => self.end_of_story() + &self.situation_at_start().of_story(),
+        }
+    }
+
+    fn end_of_story(&self) -> String {
+        if self.told_steps() > self.step {
+            return format!("“{}” is impossible.", self.board.lines[self.step].text);
+        }
+        let names = self.board.names();
+        let sentences = Vec::from_iter(self.outcomes().iter().map(|effect| effect.text(names.naming())));
+        if sentences.is_empty() { "No step has changed anything.".into() } else { sentences.join(" Later, ") }
     }
 
     /// Returns the effects that the steps lead up to: the first harm, or else the weightiest effect of the last step. A story
@@ -148,7 +161,8 @@ impl Whiteboard {
 
         let effects = self.frames[..self.step].iter().flat_map(|frame| &frame.report.effects);
         let mut reads = Vec::from_iter(effects.filter(|effect| matches!(effect, Effect::Read { .. })));
-        let is_about_reads = matches!(last, Some(Effect::Read { .. })) || self.board.asks_with(&["read", "reads"]);
+        let is_about_reads = matches!(last, Some(Effect::Read { .. }))
+            || self.board.questions().iter().any(|question| question.has(&["read", "reads"]));
         if is_about_reads && !reads.is_empty() {
             reads.split_off(reads.len().saturating_sub(READS_MAX))
         } else {
@@ -169,36 +183,6 @@ impl Whiteboard {
         self.frames[..self.step]
             .iter()
             .rposition(|frame| frame.report.effects.iter().any(|effect| weight(effect) > Weight::Echo))
-    }
-}
-
-impl Answer {
-    /// Answers "Which entries are committed?".
-    #[doc(hidden)]
-    #[must_use]
-    pub fn commits(&self) -> String {
-        let committed = Vec::from_iter(self.entries.iter().filter(|entry| entry.committed));
-        let undecided = Vec::from_iter(self.entries.iter().filter(|entry| entry.may_be_committed));
-
-        // The committed entries have no gaps, so their indexes are enough.
-        let mut sentences = Vec::new();
-        match committed[..] {
-            [] if undecided.is_empty() => return "No entry is committed.".into(),
-            [] => {}
-            [only] => sentences.push(format!("Entry {} is committed.", only.index)),
-            [first, .., last] => sentences.push(format!("Entries {} to {} are committed.", first.index, last.index)),
-        }
-        if !undecided.is_empty() {
-            sentences.push(format!("{} may be committed: the logs can't tell.", spans(&undecided)));
-        }
-        if committed.len() + undecided.len() < self.entries.len() {
-            sentences.push("No other entry is committed.".into());
-        }
-        sentences.join(" ")
-    }
-
-    pub(super) fn entry(&self, id: EntryId) -> Option<&EntryAnswer> {
-        self.entries.iter().find(|entry| (entry.index, entry.term) == (id.index, id.term))
     }
 }
 
@@ -232,34 +216,4 @@ pub(super) const fn weight(effect: &Effect) -> Weight {
         Effect::Handled { .. } => Weight::Echo,
         _ => Weight::Routine,
     }
-}
-
-/// Answers "Which entries can be lost?".
-fn losses(entries: &[EntryAnswer]) -> String {
-    let at_risk = Vec::from_iter(entries.iter().filter(|entry| entry.fate != Fate::Safe));
-    if entries.is_empty() {
-        "The logs have no entries.".into()
-    } else if at_risk.is_empty() {
-        "No entry can be lost.".into()
-    } else if at_risk.iter().any(|entry| entry.fate == Fate::Unknown) {
-        "The whiteboard can't tell which entries can be lost.".into()
-    } else {
-        format!("{} can be lost.", spans(&at_risk))
-    }
-}
-
-/// Returns `Entries 4 to 6 of term 2 and entry 7 of term 3`, for the start of a sentence.
-pub(super) fn spans(entries: &[&EntryAnswer]) -> String {
-    let mut entries = Vec::from(entries);
-    entries.order_by_key(|entry| entry.term);
-
-    let mut spans = Vec::new();
-    for span in entries.chunk_by(|one, next| (one.term, one.index.next()) == (next.term, next.index)) {
-        let (one, many) = if spans.is_empty() { ("Entry", "Entries") } else { ("entry", "entries") };
-        spans.push(match span {
-            [first, .., last] => format!("{many} {} to {} of term {}", first.index, last.index, first.term),
-            _ => format!("{one} {} of term {}", span[0].index, span[0].term),
-        });
-    }
-    list(&spans)
 }

@@ -13,7 +13,7 @@ impl Whiteboard {
     pub fn write_harm(&self, harm: &Harm, form: Form<'_>) -> String {
         let answer = self.answer();
         let mut page = Page::new(form, &harm.verdict, &answer);
-        page.paragraph(&self.board.caveats_of_logs().join(" "));
+        page.paragraph(&self.board.caveats().join(" "));
         page.sentences(&[&answer.cluster, &harm.reason, &harm.bounds, &harm.prices.join(" ")]);
 
         if answer.possible == Some(false) {

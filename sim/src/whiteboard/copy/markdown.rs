@@ -14,10 +14,11 @@ use crate::model::text::{count, list};
 use crate::outlook::Fate;
 use crate::whiteboard::answer::{Answer, EntryAnswer, Role, ServerAnswer};
 use crate::whiteboard::board::id_of;
-use crate::whiteboard::caveats::ONLY_THE_BOARD;
+use crate::whiteboard::entries::spans;
+use crate::whiteboard::situation::capitalized;
 use crate::whiteboard::stage::ManualWorld;
 use crate::whiteboard::stage::effects::{Change, Effect};
-use crate::whiteboard::verdict::{Subject, Weight, spans, weight};
+use crate::whiteboard::verdict::{Subject, Weight, weight};
 use crate::whiteboard::{Whiteboard, read};
 
 /// The most steps that a short answer explains. Each takes about 30 words.
@@ -31,7 +32,7 @@ impl Whiteboard {
     ///
     /// let board = read("Who can win?\nS1: 1 crashed\nS2: 1 crashed\nS3: 1")?;
     /// let text = Whiteboard::new(board).write(Subject::Asked, Form::Plain);
-    /// assert!(text.starts_with("Nobody can win now"));
+    /// assert!(text.starts_with("With S1 and S2 crashed, nobody can win now"));
     /// # Ok::<(), raftarium_sim::whiteboard::ReadError>(())
     /// ```
     #[must_use]
@@ -43,6 +44,7 @@ impl Whiteboard {
             answer.cluster = format!("The story begins with {servers}, and ends with {}", answer.cluster);
         }
 
+        let further = if subject == Subject::Asked { self.further_statements(&answer) } else { Vec::new() };
         let subject = if subject == Subject::Asked { self.asked(&answer) } else { subject };
         if subject == Subject::All {
             return self.write_all(&answer, form);
@@ -57,12 +59,9 @@ impl Whiteboard {
             page.sentences(&[&answer.origin.headline, &answer.origin.reason]);
         }
         self.key_steps(&mut page, subject, &answer);
+        further.iter().for_each(|statement| page.paragraph(statement));
 
         page.block("raft", &self.text_up_to(self.told_steps()));
-        let is_in_verdict = self.board.may_state_condition();
-        if !self.board.question.is_empty() && !subject.is_about_past() && !is_in_verdict {
-            page.paragraph(ONLY_THE_BOARD);
-        }
         page.main_assumptions(&answer);
         page.finish()
     }
@@ -295,7 +294,7 @@ fn group_title(group: &[&EntryAnswer]) -> String {
         Fate::Unknown if group[0].committed => "committed, but can't tell whether safe",
         Fate::Unknown => "can't tell",
     };
-    format!("{}: {fate}.", spans(group))
+    format!("{}: {fate}.", capitalized(&spans(group)))
 }
 
 /// Returns one row for each server.

@@ -38,6 +38,10 @@ impl<'a> Page<'a> {
         }
 
         page.heading(verdict);
+        if !answer.unused.is_empty() {
+            let unused = Vec::from_iter(answer.unused.iter().map(|unused| format!("“{}”", unused.text)));
+            page.paragraph(&format!("Not used: {}", unused.join(" ")));
+        }
         page
     }
 

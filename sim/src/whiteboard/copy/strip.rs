@@ -50,7 +50,7 @@ impl Whiteboard {
         if self.board.changes.is_empty() {
             return String::new();
         }
-        Electorate::new(&self.board, &self.start.states, None).cluster()
+        Electorate::new(&self.board, &self.start.states, 0, None).cluster()
     }
 
     /// Returns the labels that a run needs if nobody has chosen its subject.

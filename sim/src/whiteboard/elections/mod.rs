@@ -13,11 +13,12 @@ use core::ops::Range;
 
 use raftarium_core::{EntryId, Mistakes, Term};
 
-use super::answer::{Cell, ElectionAnswer, Role, ServerAnswer, State};
+use super::answer::{Cell, ElectionAnswer, Role, ServerAnswer, State, WithoutLeader};
 use super::board::{Board, Members, Server, Status, id_of};
 use super::changes;
 use super::commitment::Commitments;
 use super::names::Names;
+use super::situation::{Preface, Situation};
 use super::stage::ManualWorld;
 use crate::model::address::position;
 use crate::outlook::doubt::voters;
@@ -31,6 +32,9 @@ pub(super) struct Electorate<'a> {
     names: Names,
     changes: Mistakes,
     are_members_changing: bool,
+    preface: Preface,
+    /// The election if the marked leader crashes.
+    without_leader: Option<WithoutLeader>,
 }
 
 #[doc(hidden)]
@@ -39,13 +43,13 @@ impl Board {
     /// `elected_by` stays empty, and a term that the board doesn't state is the newest one in the logs.
     #[must_use]
     pub fn elections(&self) -> Vec<ServerAnswer> {
-        Electorate::new(self, &self.states(), None).servers()
+        Electorate::new(self, &self.states(), 0, None).servers()
     }
 
     /// Sums up the [elections](Self::elections) before the first step.
     #[must_use]
     pub fn election(&self) -> ElectionAnswer {
-        Electorate::new(self, &self.states(), None).summary(&self.elections())
+        Electorate::new(self, &self.states(), 0, None).summary(&self.elections())
     }
 
     pub(super) fn states(&self) -> Vec<State> {
@@ -91,9 +95,40 @@ fn state(board: &Board, server: &Server, newest: Term) -> State {
 }
 
 impl<'a> Electorate<'a> {
-    pub(super) fn new(board: &Board, states: &'a [State], stage: Option<&'a ManualWorld>) -> Self {
+    /// `states` has the servers after `step` lines.
+    pub(super) fn new(board: &Board, states: &'a [State], step: usize, stage: Option<&'a ManualWorld>) -> Self {
         let are_members_changing = board.members == Members::Changing || stage.is_some_and(has_unsettled_members);
-        Self { states, stage, names: board.names(), changes: board.changes, are_members_changing }
+        let mut electorate = Self {
+            states,
+            stage,
+            names: board.names(),
+            changes: board.changes,
+            are_members_changing,
+            preface: Situation::new(board, states, step).of_election(),
+            without_leader: None,
+        };
+        electorate.without_leader = electorate.after_crash_of_leader(board);
+        electorate
+    }
+
+    /// Counts the votes without the marked leader of the highest term, if it still leads.
+    fn after_crash_of_leader(&self, board: &Board) -> Option<WithoutLeader> {
+        let marked = (0..board.servers.len()).filter(|&server| board.servers[server].status == Status::Leader);
+        let leading = marked.filter(|&server| self.states[server].role == Role::Leader);
+        let leader = leading.max_by_key(|&server| self.states[server].term)?;
+
+        let mut states = self.states.to_vec();
+        states[leader].role = Role::Down;
+        let rest = Electorate {
+            states: &states,
+            names: self.names.clone(),
+            preface: Preface::default(),
+            without_leader: None,
+            ..*self
+        };
+        let servers = rest.servers();
+        let is_known = servers.iter().all(|server| server.now.can_win.is_some());
+        is_known.then(|| WithoutLeader { leader: self.name(leader).into(), can_win: rest.winners(&servers) })
     }
 
     /// Returns the chances of each server. `elected_by` stays empty.
@@ -115,7 +150,7 @@ impl<'a> Electorate<'a> {
             state,
             can_win,
             votes,
-            headline: self.headline(server, &now, can_win),
+            headline: self.headline(server, &now, &self.chances(server, &now, can_win)),
             reason: self.reason(server, &now, can_win),
             elected_by: Vec::new(),
             now,

@@ -11,17 +11,31 @@ use crate::model::text::{count, list, subject};
 use crate::outlook::doubt::Doubt;
 use crate::outlook::log::{Log, majority};
 use crate::outlook::reasons::VoterLogs;
-use crate::whiteboard::answer::{ElectionAnswer, Present, Role, ServerAnswer, Stance};
+use crate::whiteboard::answer::{ElectionAnswer, Present, Role, ServerAnswer, Stance, WithoutLeader};
 use crate::whiteboard::board::id_of;
 use crate::whiteboard::changes;
+use crate::whiteboard::names::after_word;
 
-const CANT_TELL: &str = "The whiteboard can't tell who can win.";
+const CANT_TELL: &str = "the whiteboard can't tell who can win.";
 const OTHER_REPLIES: &str = "With the changed rule, a candidate also counts replies that are not votes of its term.";
 
 /// One server.
 impl Electorate<'_> {
+    /// Puts the situation before the `chances` of a server, and tells if a crash of the leader takes them away.
+    pub(in crate::whiteboard) fn headline(&self, server: usize, now: &Present, chances: &str) -> String {
+        let (name, headline) = (self.name(server), self.preface.before_name(chances));
+        match &self.without_leader {
+            Some(WithoutLeader { leader, can_win })
+                if now.can_win == Some(true) && leader != name && can_win.iter().all(|winner| winner != name) =>
+            {
+                format!("{headline} {}, {name} can't win.", if_leader_crashes(leader))
+            }
+            _ => headline,
+        }
+    }
+
     /// Sums up the chances of a server. `by_logs` tells whether it wins a new term in which all members take part.
-    pub(super) fn headline(&self, server: usize, now: &Present, by_logs: Option<bool>) -> String {
+    pub(super) fn chances(&self, server: usize, now: &Present, by_logs: Option<bool>) -> String {
         let (name, role) = (self.name(server), self.states[server].role);
         let gets = format!("it gets {} of {} votes", now.votes, self.members());
         let term = now.term;
@@ -130,7 +144,8 @@ impl Electorate<'_> {
     /// Answers "Who can win?" for the present, and names the servers that can win only later.
     pub(in crate::whiteboard) fn summary(&self, servers: &[ServerAnswer]) -> ElectionAnswer {
         if self.are_members_changing {
-            return ElectionAnswer { headline: CANT_TELL.into(), reason: Doubt::Members.to_string() };
+            let headline = self.preface.before_word(CANT_TELL);
+            return ElectionAnswer { headline, reason: Doubt::Members.to_string(), without_leader: None };
         }
 
         let winners = self.winners(servers);
@@ -141,16 +156,23 @@ impl Electorate<'_> {
         });
 
         let mut sentences = self.roles(servers);
-        let headline = if winners.is_empty() {
-            if uncertain.is_empty() { format!("Nobody can win now: {}.", self.obstacle()) } else { CANT_TELL.into() }
+        let mut headline = if winners.is_empty() && uncertain.is_empty() {
+            self.preface.before_word(&format!("nobody can win now: {}.", self.obstacle()))
+        } else if winners.is_empty() {
+            self.preface.before_word(CANT_TELL)
         } else if let Some(headline) = self.running_election(servers) {
             sentences.push(format!("{} can win a later term.", list(&winners)));
-            headline
+            self.preface.before_name(&headline)
         } else if winners.len() == servers.len() && winners.len() > 1 {
-            "Each server can win.".into()
+            self.preface.before_word("each server can win.")
         } else {
-            format!("{} can win{}.", list(&winners), if later.is_empty() { "" } else { " now" })
+            let now = if later.is_empty() { "" } else { " now" };
+            self.preface.before_name(&format!("{} can win{now}.", list(&winners)))
         };
+        if let Some(WithoutLeader { leader, can_win }) = self.without_leader.as_ref().filter(|_| !winners.is_empty()) {
+            let winners = if can_win.is_empty() { "nobody".into() } else { list(can_win) };
+            headline = format!("{headline} {}, {winners} can win.", if_leader_crashes(leader));
+        }
 
         if !later.is_empty() {
             sentences.push(format!("{}, {} can win.", self.after_repairs(), list(&later)));
@@ -166,7 +188,7 @@ impl Electorate<'_> {
                     .into(),
             );
         }
-        ElectionAnswer { headline, reason: sentences.join(" ") }
+        ElectionAnswer { headline, reason: sentences.join(" "), without_leader: self.without_leader.clone() }
     }
 
     /// Names the leaders, and the votes that have been cast for each candidate.
@@ -216,4 +238,10 @@ impl Electorate<'_> {
             format!("no side of the partition has {} running servers", self.needed())
         }
     }
+}
+
+/// A name such as "Leader" needs no title.
+fn if_leader_crashes(name: &str) -> String {
+    let title = if after_word(name, "leader").is_some() { "" } else { "the leader " };
+    format!("If {title}{name} crashes")
 }

@@ -57,7 +57,7 @@ impl Plain {
 }
 
 /// Splits a text at the line breaks of any operating system.
-pub(super) fn raw_lines(text: &str) -> Vec<String> {
+pub(crate) fn raw_lines(text: &str) -> Vec<String> {
     text.replace("\r\n", "\n").split(['\n', '\r']).map(String::from).collect()
 }
 

@@ -7,7 +7,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 
-use super::clean::{LineKind, Plain};
+use super::clean::{self, LineKind, Plain};
 use super::layout::{self, Layout};
 use super::roster::Style;
 use super::servers::{self, Written};
@@ -27,6 +27,24 @@ pub(super) struct WrittenCluster {
     /// The positions of the lines from the first log to the last. The question is above them, and the steps below.
     pub(super) logs: Range<usize>,
     pub(super) readings: Vec<String>,
+}
+
+/// Where the logs stand in a text.
+pub(crate) struct Rows {
+    /// The line of each server, from 1.
+    pub(crate) of_servers: Vec<usize>,
+    /// The number of lines up to the end of the logs.
+    pub(crate) end: usize,
+}
+
+impl Rows {
+    pub(crate) fn find(text: &str) -> Option<Self> {
+        let mut lines = clean::lines(text);
+        let settings = Settings::read(&mut lines);
+        let WrittenCluster { servers, logs, .. } = WrittenCluster::read(&mut lines, &settings).ok()?;
+        let end = lines[..logs.end].last().map_or(0, |last| last.number + usize::from(last.is_underlined));
+        Some(Self { of_servers: servers.iter().map(|server| server.line).collect(), end })
+    }
 }
 
 impl WrittenCluster {

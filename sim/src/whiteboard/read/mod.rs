@@ -1,7 +1,7 @@
 //! Reads logs and steps as people write them, and admits what it didn't read.
 //!
-//! No line is passed over in silence. Each line is understood, belongs to the question, is marked as a note, or is
-//! listed in [`Board::unread`]. A damaged or ambiguous log is an error, because every answer would depend on it. The choices that
+//! No line is passed over in silence. Each line is understood, is a question or a note, or is listed in
+//! [`Board::unused`] or [`Board::unread`]. A damaged or ambiguous log is an error, because every answer would depend on it. The choices that
 //! the reader makes are listed in [`Board::readings`].
 //!
 //! The reader works in passes, and each pass marks the lines that it has read:
@@ -48,15 +48,18 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
+pub(super) use self::clean::raw_lines;
 use self::clean::{LineKind, Plain};
+pub(super) use self::cluster::Rows;
 use self::cluster::WrittenCluster;
 pub(super) use self::commands::{COMMAND_MAX, command, is_no_op, quoted};
 pub(super) use self::facts::is_status;
+pub(super) use self::prose::{asks, sentences};
 pub(super) use self::roster::needs_role;
 pub(super) use self::row::UNKNOWN;
 use self::settings::Settings;
 use self::story::Story;
-pub use self::unread::Unread;
+pub use self::unread::{Unread, Unused};
 pub use self::upgrade::{upgrade, upgrade_from};
 pub(super) use self::words::is_in_word;
 use super::board::Board;
@@ -155,6 +158,7 @@ fn read_lines(mut lines: Vec<Plain>) -> Result<Board, ReadError> {
         members: settings.members,
         lines: story.lines,
         unread: story.unread,
+        unused: story.unused,
         change_lines: lines.iter().filter(|line| line.kind == LineKind::Change).map(|line| line.number).collect(),
         readings: cluster.readings,
     })

@@ -1,94 +1,122 @@
-//! Recognizes the sentences of an exercise that can't be a log or a step: its introduction, its question and its
-//! instructions.
+//! Tells the prose of an exercise from a line that might be a row or a step.
 //!
-//! The whiteboard doesn't interpret prose, so it must report each sentence that may describe the cluster. Such a sentence
-//! names a server, has a number, or tells of an event.
+//! Only the form of a line and its place decide. The whiteboard doesn't interpret prose, so no sentence is more suspicious
+//! than another: each verdict states its own situation instead.
 
 use alloc::vec::Vec;
 
-use super::clean::Plain;
+use super::cells::{self, LonePair};
+use super::clean::{LineKind, Plain, ascii};
 use super::head::is_id;
-use super::row::{Habits, Row};
-use super::steps;
-use super::words::{after_prefix, is_digit, is_in_word, is_one_of};
+use super::steps::{self, StepError};
+use super::words::{is_digit, is_number};
+use super::{nearest, row};
 use crate::whiteboard::names::Names;
 
-/// The beginnings of words for events and states, as in "The leader has crashed."
-const EVENTS: &str = "crash,fail,down,dead,die,offline,partition,isolat,disconnect,unreach,restart,reboot,recover,\
-    wins,won,elected,voted,without,remov,join";
-/// The numbers from two on.
-const NUMBER_WORDS: &str = "two,three,four,five,six,seven,eight,nine,ten,eleven,twelve,thirteen,fourteen,fifteen";
-/// The words before a number that only names a text, as in "Figure 8".
-const REFERENCES: &str = "figure,fig,section,chapter,exercise,question,problem,task,part,lab,example,case,scenario,\
-    homework,assignment,quiz,exam,sheet";
-/// The words after a number that is only about the answer, as in "(5 points)".
-const UNITS: &str = "points,point,pts,marks,sentences,words";
+/// The shortest line that a PDF has broken because it was full, in bytes. Steps and titles are usually shorter.
+const FULL_LINE_MIN: usize = 40;
+
+/// Where a line stands. The closer it is to the steps, the more it must look like a sentence.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Zone {
+    AboveLogs,
+    AmongLogs,
+    BelowLogs,
+    /// In the paragraph of the first step, or after the last step.
+    BesideSteps,
+    BetweenSteps,
+}
 
 /// Whether a line is a question. An instruction can follow the question mark, as in "Is entry 2 safe? Explain."
 pub(super) fn is_question(line: &Plain, names: &Names) -> bool {
-    if line.is_question() {
-        return true;
-    }
-
     // In `S4: 1 ? 3`, the question mark is an entry that somebody doesn't know.
-    if !line.words.contains("? ") || line.words.contains(" ? ") {
-        return false;
-    }
-
-    // A step must not hide among the other sentences, as in "S3 crashes. Who wins? Explain."
-    let mut sentences = line.words.split_inclusive(['.', '?']).map(str::trim);
-    sentences.all(|sentence| {
-        !is_row(sentence.trim_end_matches('?')) && (sentence.ends_with('?') || !is_step(sentence, names))
-    })
+    let has_question = line.words.contains("? ") && !line.words.contains(" ? ");
+    let hides_nothing = |sentence: &&str| {
+        !may_be_row(sentence.trim_end_matches('?')) && (asks(sentence) || !begins_like_step(sentence, names))
+    };
+    line.is_question() || has_question && sentences(&line.words).iter().all(hides_nothing)
 }
 
-/// Whether a line is a sentence that says nothing about the cluster, such as "Consider these logs:" or "Explain why."
-///
-/// It must end like a sentence, or begin like a title. Otherwise, `Carol` may be a server, and `leader gone` a step.
-pub(super) fn is_aside(line: &Plain, names: &Names) -> bool {
-    let text = line.words.trim_end_matches([')', '"']);
-    let words = Vec::from_iter(text.split(' ').map(|word| word.trim_matches(|letter| !is_in_word(letter))));
-    let is_title = is_one_of(words[0], REFERENCES);
-    let is_sentence = text.ends_with(['.', ':', '!']) && text.contains(char::is_alphabetic);
+/// Whether a line can be neither a row nor a step. `next` is the line below it.
+pub(super) fn is_prose(line: &Plain, next: Option<&Plain>, zone: Zone, names: &Names) -> bool {
+    let words = line.words.as_str();
 
     // Among servers such as Alice and Bob, `Carol:` may be one more server.
-    let is_lone_word = text.ends_with(':') && !text.contains(' ');
-    let may_be_name = is_lone_word && !names.all().iter().all(|name| is_id(name));
-
-    let tells_of_event = words.iter().any(|word| EVENTS.split(',').any(|event| after_prefix(word, event).is_some()));
-    let has_number = (0..words.len()).any(|at| is_number_of_cluster(&words, at, names.all().len()));
-
-    (is_title || is_sentence) && !may_be_name && !tells_of_event && !has_number && names.mentioned(text).is_empty()
-}
-
-/// Whether the word at a position is a number that can tell something new about a cluster of this size.
-fn is_number_of_cluster(words: &[&str], at: usize, servers: usize) -> bool {
-    // "three-node" has a number, too.
-    let word = words[at].split('-').next().unwrap_or_default();
-    let spelled = NUMBER_WORDS.split(',').position(|number| word.eq_ignore_ascii_case(number)).map(|place| place + 2);
-    if spelled.is_none() && !word.contains(is_digit) {
+    let lone_word = words.trim_end_matches(':');
+    let may_be_name = row::is_name(lone_word)
+        && !lone_word.contains(' ')
+        && (is_id(lone_word) || !names.all().iter().all(|name| is_id(name)));
+    if may_be_name || may_be_row(words) || steps::is_step(words, names) || nearest::step(words, names).is_some() {
         return false;
     }
 
-    let next = words.get(at + 1).copied().unwrap_or_default();
-    let is_reference = at > 0 && is_one_of(words[at - 1], REFERENCES);
-    let counts_rows = spelled.or(word.parse().ok()) == Some(servers) && counts_servers(&words[at..]);
-    let is_usual_start = at > 0 && is_one_of(words[at - 1], "index") && word == "1";
-    !is_reference && !counts_rows && !is_usual_start && !is_one_of(next, UNITS)
+    let is_sentence = ends_sentence(words) || is_wrapped(line, next, names);
+    let has_part_of_step = steps::has_verb(words) || !names.mentioned(words).is_empty();
+    match zone {
+        Zone::AboveLogs => true,
+        Zone::AmongLogs => is_sentence,
+        Zone::BelowLogs => is_sentence || !has_part_of_step,
+        Zone::BesideSteps => is_sentence && !words.split(':').any(|clause| begins_like_step(clause.trim(), names)),
+        Zone::BetweenSteps => is_sentence && !has_part_of_step,
+    }
 }
 
-/// Whether the number at the start of some words counts servers, as in "5 servers", "five Raft nodes" or "a 3-node
-/// cluster".
-fn counts_servers(words: &[&str]) -> bool {
-    let mut parts = words.iter().flat_map(|word| word.split('-')).skip(1).take(2);
-    parts.any(|part| is_one_of(part.trim_end_matches('s'), "server,node,peer,replica,machine,member,log"))
+/// Whether the sentence of a line goes on in the next line, as in a text from a PDF.
+pub(super) fn is_wrapped(line: &Plain, next: Option<&Plain>, names: &Names) -> bool {
+    let Some(next) = next.filter(|next| next.kind == LineKind::Open && !next.words.is_empty()) else { return false };
+    let words = &line.words;
+    let is_broken = words.len() >= FULL_LINE_MIN || words.ends_with(',') || next.words.starts_with(char::is_lowercase);
+    is_broken && !ends_sentence(words) && line.note.is_empty() && !steps::is_step(&next.words, names)
 }
 
-/// Whether a sentence is a step, or begins like a step.
-fn is_step(sentence: &str, names: &Names) -> bool {
-    names.take(sentence).is_some() || steps::is_step(sentence, names)
+/// Divides a text into its sentences. The full stops of "1. Who wins?", "Fig. 7" and "e.g. this" end none.
+pub(crate) fn sentences(text: &str) -> Vec<&str> {
+    let mut sentences = Vec::new();
+    let mut start = 0;
+    for (at, letter) in text.char_indices() {
+        let (sentence, rest) = text[start..].split_at(at + letter.len_utf8() - start);
+        let goes_on = rest.trim_start().starts_with(|next: char| next.is_lowercase() || is_digit(next));
+        let is_end = match letter {
+            '.' | '!' => rest.starts_with(' ') && !goes_on && sentence.trim().contains(' '),
+            '?' => rest.starts_with(' '),
+            '。' | '？' => true,
+            _ => false,
+        };
+        if is_end || rest.is_empty() {
+            sentences.push(sentence.trim());
+            start += sentence.len();
+        }
+    }
+    sentences
 }
 
-fn is_row(text: &str) -> bool {
-    Row::read(text, Habits::default()).is_some_and(|row| row.is_marked && row.has_log())
+/// Whether a sentence is a question. Marks of Markdown and brackets can follow its question mark.
+pub(crate) fn asks(sentence: &str) -> bool {
+    sentence.trim_end_matches(['*', ')', '"', '”']).ends_with(|letter| ascii(letter) == '?')
+}
+
+fn ends_sentence(words: &str) -> bool {
+    words.trim_end_matches([')', '"', '”']).ends_with(['.', ':', '!', '?'])
+}
+
+/// Whether a text has entries after a name, as `S1 (slow): 1 3` has, or a list of numbers, as in "S4 has [1, 2] now."
+fn may_be_row(text: &str) -> bool {
+    let has_cells = |log: &str| cells::read(log, LonePair::TwoTerms).is_ok_and(|cells| !cells.is_empty());
+    let begins_with_cell = |log: &str| log.starts_with('[') || has_cells(log.split(' ').next().unwrap_or_default());
+
+    // "Question 1: 5 servers have these logs." is a sentence.
+    let log = text.trim_start_matches('|').split_once([':', '|', '\t']).map_or("", |(_, log)| log.trim());
+    let follows_name = begins_with_cell(log) && (!ends_sentence(log) || has_cells(log));
+
+    let ends_with_numbers = |part: &str| {
+        let words = part.trim_end_matches('.').rsplit([' ', ',', '[']).filter(|word| !word.is_empty());
+        words.take_while(|word| is_number(word)).count() > 1
+    };
+    follows_name || text.split(']').any(ends_with_numbers)
+}
+
+/// Whether a text has the subject and the verb of a step, as "S9 crashes" and "S1 wins easily." have.
+fn begins_like_step(text: &str, names: &Names) -> bool {
+    let has_subject = !matches!(steps::read(text, &mut names.clone()), Err(StepError::NoSubject));
+    steps::has_verb(text) && (has_subject || text.split(' ').next().is_some_and(is_id))
 }

@@ -1,4 +1,4 @@
-//! A line that the reader didn't understand, and the two edits that resolve it.
+//! The lines that the reader doesn't use, and the two edits that resolve a line that it didn't understand.
 
 use alloc::format;
 use alloc::string::String;
@@ -21,6 +21,16 @@ pub struct Unread {
     pub nearest: Option<String>,
     /// The number of steps and notes before the line. It is 0 for a line among the logs.
     pub step: usize,
+}
+
+/// Prose that the whiteboard doesn't interpret, such as the introduction of an exercise. It changes and blocks no answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Unused {
+    /// The number of its first line in the text, from 1.
+    pub line: usize,
+    /// Its sentences, without those that are questions.
+    pub text: String,
 }
 
 /// Why the reader doesn't take a line, and what its author may have meant.

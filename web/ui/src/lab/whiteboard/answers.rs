@@ -3,7 +3,7 @@
 use raftarium_sim::core::EntryId;
 use raftarium_sim::notation::{Commitment, Tile};
 use raftarium_sim::outlook::Fate;
-use raftarium_sim::whiteboard::{Answer, Assumption};
+use raftarium_sim::whiteboard::{Answer, Assumption, Property};
 use yew::prelude::*;
 
 use super::logs::focus_on;
@@ -97,7 +97,7 @@ fn commits(shown: &Shown, answer: &Answer) -> Html {
     let last = answer.entries.iter().rfind(|entry| entry.committed || entry.may_be_committed);
     html! {
         <>
-            <p class="headline">{ answer.commits() }</p>
+            <p class="headline">{ answer.about_entries(Property::Committed) }</p>
             { caveats(shown) }
             { for last.map(|entry| html! { <p>{ &entry.commitment }</p> }) }
             <p class="muted">{ "Click an entry to ask about it." }</p>

@@ -1,0 +1,120 @@
+//! Marks a server as crashed or as the leader, by a small edit of the author's text.
+//!
+//! The reader knows too many layouts to have a writer for each. So this module tries a few edits, with the smallest first,
+//! and takes the first one after which the text reads as wanted.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use super::board::{Board, Line, Status};
+use super::read::{Rows, is_in_word, is_status, raw_lines, read};
+
+/// Returns a text in which the server at a position has this status at the start. A new leader replaces the marked leader,
+/// unless the text gives the two different terms. `None` if the text is no board, or has no such server.
+#[must_use]
+pub fn mark(text: &str, server: usize, status: Status) -> Option<String> {
+    let board = read(text).ok()?;
+    let term = board.servers.get(server)?.term;
+
+    let mut text = String::from(text);
+    for (position, other) in board.servers.iter().enumerate() {
+        let has_other_term = term.is_some() && other.term.is_some() && other.term != term;
+        if status == Status::Leader && other.status == Status::Leader && position != server && !has_other_term {
+            text = with_status(&text, position, Status::Follower)?;
+        }
+    }
+    with_status(&text, server, status)
+}
+
+fn with_status(text: &str, server: usize, status: Status) -> Option<String> {
+    let mut wanted = read(text).ok()?;
+    if core::mem::replace(&mut wanted.servers[server].status, status) == status {
+        return Some(text.into());
+    }
+
+    let mut edits = edits(text, &wanted, server).into_iter().map(|lines| lines.join("\n"));
+    let edited = edits.find(|edited| read(edited).is_ok_and(|board| has_same_meaning(&board, &wanted)));
+    Some(edited.unwrap_or_else(|| wanted.to_string()))
+}
+
+/// Returns the lines of each text that may give a server the status that it has on `wanted`.
+fn edits(text: &str, wanted: &Board, server: usize) -> Vec<Vec<String>> {
+    let Some(rows) = Rows::find(text) else { return Vec::new() };
+    let (name, status) = (&wanted.servers[server].name, wanted.servers[server].status);
+
+    // The sentence of an earlier mark gives way, so that the text doesn't grow with each click.
+    let mut lines = raw_lines(text);
+    let earlier = [Status::Follower, Status::Leader, Status::Down].map(|status| sentence(name, status));
+    let mut first_step = wanted.lines.first().map_or(lines.len(), |line| line.number - 1).min(lines.len());
+    if let Some(place) = (rows.end..first_step).find(|place| earlier.contains(&lines[*place])) {
+        lines.remove(place);
+        first_step -= 1;
+    }
+    let mut edits = Vec::from([lines.clone()]);
+
+    // A further word would spoil the columns of a table.
+    let place = rows.of_servers[server].saturating_sub(1);
+    if let Some(row) = lines.get(place).filter(|row| !row.contains(['|', '\t', ';'])) {
+        for row in edited_rows(row, status) {
+            let mut edited = lines.clone();
+            edited[place] = row;
+            edits.push(edited);
+        }
+    }
+
+    // The last sentence about a server counts.
+    let above_steps = lines[..first_step].iter().rposition(|line| !line.trim().is_empty()).map_or(0, |last| last + 1);
+    for place in [rows.end.min(lines.len()), above_steps] {
+        let mut edited = lines.clone();
+        edited.insert(place, sentence(name, status));
+        edits.push(edited);
+    }
+    edits
+}
+
+fn edited_rows(row: &str, status: Status) -> Vec<String> {
+    let (row, note) = row.split_at(row.find(" #").map_or(row.len(), |at| row[..at].trim_end().len()));
+    let (row, bare) = (row.trim_end(), without_status(row));
+    let rows = match status {
+        Status::Follower => [bare.clone(), format!("{bare}   follower")],
+        Status::Leader => [bare.clone(), format!("{bare}   leader")],
+        // The row of a crashed leader still tells that it was the leader.
+        Status::Down if row.ends_with(char::is_alphabetic) => [format!("{row}, crashed"), format!("{bare}   crashed")],
+        Status::Down => [format!("{row}   crashed"), format!("{bare}   crashed")],
+    };
+    rows.into_iter().map(|row| row + note).collect()
+}
+
+/// Removes words such as `(leader)` and `crashed` from a row. Its first word stays, because that is the name.
+fn without_status(row: &str) -> String {
+    let mut rest = String::new();
+    for piece in row.split_inclusive(|letter| !is_in_word(letter)) {
+        let word = piece.trim_end_matches(|letter| !is_in_word(letter));
+        let sign = &piece[word.len()..];
+        if !is_status(word) || !rest.contains(is_in_word) {
+            rest.push_str(piece);
+        } else if sign == ")" && rest.ends_with('(') {
+            rest.truncate(rest[..rest.len() - 1].trim_end().len());
+        } else if sign != "," {
+            rest.push_str(sign);
+        }
+    }
+    rest.trim_end_matches([' ', ',']).into()
+}
+
+fn sentence(name: &str, status: Status) -> String {
+    match status {
+        Status::Follower => format!("{name} is a follower."),
+        Status::Leader => format!("{name} is the leader."),
+        Status::Down => format!("{name} has crashed."),
+    }
+}
+
+/// Whether two boards differ at most in the numbers of their lines.
+fn has_same_meaning(one: &Board, other: &Board) -> bool {
+    one.servers == other.servers
+        && (&one.question, one.first_index, one.changes) == (&other.question, other.first_index, other.changes)
+        && one.unread.len() == other.unread.len()
+        && one.lines.iter().map(Line::to_string).eq(other.lines.iter().map(Line::to_string))
+}

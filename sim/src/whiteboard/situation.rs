@@ -1,0 +1,159 @@
+//! States what a verdict holds for, as in "With S1 crashed and the others connected, S2 can win."
+//!
+//! The whiteboard doesn't interpret prose, so a sentence of the text may describe another cluster than the logs do. On a
+//! board with any prose, each headline therefore names the facts on which it depends.
+
+use alloc::format;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
+
+use super::answer::{Role, State};
+use super::board::{Board, Server};
+use crate::model::text::list;
+
+const NUMBERS: [&str; 8] = ["two", "three", "four", "five", "six", "seven", "eight", "nine"];
+
+/// The servers at one step. On a board without prose, all its phrases are empty.
+pub(super) struct Situation<'a> {
+    board: &'a Board,
+    states: &'a [State],
+    step: usize,
+}
+
+/// The words before the comma of a headline. They can be empty.
+#[derive(Default)]
+pub(super) struct Preface(String);
+
+impl Preface {
+    /// Returns a headline whose statement begins with a name, which keeps its case.
+    pub(super) fn before_name(&self, statement: &str) -> String {
+        if self.0.is_empty() { statement.into() } else { format!("{}, {statement}", self.0) }
+    }
+
+    /// Returns a headline whose statement begins with an ordinary word in lower case.
+    pub(super) fn before_word(&self, statement: &str) -> String {
+        if self.0.is_empty() { capitalized(statement) } else { self.before_name(statement) }
+    }
+}
+
+pub(super) fn capitalized(statement: &str) -> String {
+    let mut sentence = String::from(statement);
+    if let Some(first) = sentence.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    sentence
+}
+
+#[doc(hidden)]
+impl Board {
+    /// Whether the text has words that the whiteboard doesn't interpret, so that its headlines state their situation.
+    #[must_use]
+    pub fn has_prose(&self) -> bool {
+        // In `S2: 1 (cut off)`, the words are read as a command.
+        let ends_with_words = |server: &Server| {
+            server.log.last().is_some_and(|last| !last.command.is_empty() && !last.command.contains('='))
+        };
+        !self.question.is_empty()
+            || self.lines.iter().any(|line| !line.note.is_empty())
+            || self.servers.iter().any(ends_with_words)
+    }
+}
+
+impl<'a> Situation<'a> {
+    /// `states` has the servers after `step` lines.
+    pub(super) const fn new(board: &'a Board, states: &'a [State], step: usize) -> Self {
+        Self { board, states, step }
+    }
+
+    /// Returns the words with which the prefaces begin: the step, and the servers that run.
+    pub(super) fn phrase(&self) -> String {
+        self.preface("").0
+    }
+
+    /// Returns the preface for a verdict on an election, which also depends on the network.
+    pub(super) fn of_election(&self) -> Preface {
+        self.preface(&self.network())
+    }
+
+    /// Returns the preface for a verdict on entries. A leader shows what is committed, and no partition changes a fate.
+    pub(super) fn of_entries(&self) -> Preface {
+        self.preface(&format!(" and {}", self.leaders()))
+    }
+
+    /// Returns the words after "These logs can arise".
+    pub(super) fn of_origin(&self) -> String {
+        match self.names_where(|state| state.role == Role::Leader)[..] {
+            _ if !self.board.has_prose() => String::new(),
+            [] => format!(" in a cluster of {}", self.size()),
+            _ => format!(" in a cluster of {} with {}", self.size(), self.leaders()),
+        }
+    }
+
+    /// Returns the sentence after a verdict on the steps.
+    pub(super) fn of_story(&self) -> String {
+        if self.board.has_prose() {
+            format!(" The steps begin with {}{}.", self.running(), self.network())
+        } else {
+            String::new()
+        }
+    }
+
+    fn preface(&self, further: &str) -> Preface {
+        Preface(match self.step {
+            _ if !self.board.has_prose() => String::new(),
+            step if self.has_played() => format!("After step {step}, with {}{further}", self.running()),
+            _ => format!("With {}{further}", self.running()),
+        })
+    }
+
+    fn has_played(&self) -> bool {
+        self.board.lines[..self.step].iter().any(|line| matches!(line.step, Some(Ok(_))))
+    }
+
+    fn running(&self) -> String {
+        match (&self.names_where(|state| state.role == Role::Down)[..], self.states.len()) {
+            ([], 1) => "the only server running".into(),
+            ([], 2) => "both servers running".into(),
+            ([], _) => format!("all {} running", self.size()),
+            (crashed, _) => format!("{} crashed", list(crashed)),
+        }
+    }
+
+    fn network(&self) -> String {
+        let sides = self.states.iter().filter_map(|state| state.group).max().map_or(0, |last| last + 1);
+        let sides = (0..sides).map(|side| self.names_where(|state| state.group == Some(side)));
+        let sides = Vec::from_iter(sides.filter(|side| !side.is_empty()));
+        let running = self.states.iter().filter(|state| state.role != Role::Down).count();
+
+        match &sides[..] {
+            [one, other] => format!(" and {} cut off", list(if one.len() <= other.len() { one } else { other })),
+            [_, _, ..] => format!(" and the network split into {} parts", spelled(sides.len())),
+            _ if running < 2 => String::new(),
+            _ if running < self.states.len() => " and the others connected".into(),
+            _ => " and connected".into(),
+        }
+    }
+
+    fn leaders(&self) -> String {
+        match &self.names_where(|state| state.role == Role::Leader)[..] {
+            [] if self.has_played() => "no leader".into(),
+            [] => "no leader marked".into(),
+            [leader] => format!("{leader} leading"),
+            leaders => format!("{} as leaders", list(leaders)),
+        }
+    }
+
+    fn size(&self) -> String {
+        let servers = self.states.len();
+        if servers == 1 { "one server".into() } else { format!("{} servers", spelled(servers)) }
+    }
+
+    fn names_where(&self, fits: impl Fn(&State) -> bool) -> Vec<String> {
+        let names = self.board.names();
+        self.states.iter().zip(names.all()).filter(|(state, _)| fits(state)).map(|(_, name)| name.clone()).collect()
+    }
+}
+
+fn spelled(number: usize) -> String {
+    NUMBERS.get(number.wrapping_sub(2)).map_or_else(|| number.to_string(), |word| (*word).into())
+}
