@@ -200,6 +200,26 @@ test("a post gets the same ten suggestions in the lab, in the search and on the 
   await eventually("Back restores the post", async () => (await board.logs.inputValue()) === POST);
 });
 
+test("the whiteboard gets the text of the search, and comes first for a text with logs", async (t) => {
+  const exercise = "Who can win?\nS1: 1 1 2\nS2: 1\nS3: 1 1 2\nS4: 1 1\nS5: 1 1 2 3";
+  const { page, person } = await meet(visit, t, "#questions");
+  const board = new Whiteboard(page);
+  const first = library(page).getByRole("option").first();
+  await first.waitFor();
+
+  await board.paste(exercise);
+  await first.getByText("Ask on the whiteboard").waitFor();
+  await page.keyboard.type(" 3");
+  await page.keyboard.press("Enter");
+  assert.equal(await board.logs.inputValue(), `${exercise} 3`, "an edit keeps the line breaks");
+
+  await person.goTo("Questions");
+  await person.choice("Search").fill("Can a follower be ahead of its leader?");
+  await library(page).getByRole("group", { name: "Your logs" }).waitFor({ state: "detached" });
+  await person.button("Ask on the whiteboard").click();
+  await eventually("the question is on the board", async () => (await board.logs.inputValue()).startsWith("Can a follower be ahead"));
+});
+
 test("without JavaScript, links lead from the first page to every answer", async (t) => {
   const plain = await startVisit({ javaScriptEnabled: false, viewport: { width: 390, height: 664 } });
   t.after(() => plain.close());

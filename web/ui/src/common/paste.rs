@@ -10,6 +10,9 @@ use crate::browser::{document, on_event};
 use crate::state::lab::whiteboard::{BoardAction, Draft};
 use crate::state::{Action, Dispatch, PanelAction, Place, latest};
 
+/// Stands for a line break in a search field.
+const LINE_BREAK: &str = "↵";
+
 /// Returns the action that shows a pasted text after its last step.
 pub(crate) fn open_pasted(text: &str) -> BoardAction {
     BoardAction::Open(Draft { step: usize::MAX, ..Draft::of(text) })
@@ -27,8 +30,17 @@ fn meaning(text: &str) -> Action {
         return open_pasted(text).into();
     }
 
-    // The search field has one line, and would drop the line breaks. For the ranking, two spaces mean the same.
-    PanelAction::SearchQuestions(text.trim().replace(['\r', '\n'], "  ")).into()
+    PanelAction::SearchQuestions(in_one_line(text)).into()
+}
+
+/// Returns a text for a search field, which would drop its line breaks.
+pub(crate) fn in_one_line(text: &str) -> String {
+    Vec::from_iter(text.trim_end().lines()).join(LINE_BREAK).trim_start_matches(LINE_BREAK).to_owned()
+}
+
+/// Returns the text of a search field with its line breaks.
+pub(crate) fn in_lines(field: &str) -> String {
+    field.replace(LINE_BREAK, "\n")
 }
 
 /// Handles a text that somebody pastes into the lab, outside of its fields and dialogs.

@@ -49,7 +49,12 @@ impl Finder {
 
     /// Empties the field, and selects the first result.
     pub(crate) fn clear(&self) {
-        self.text.set(String::new());
+        self.set_text(String::new());
+    }
+
+    /// Replaces the text in the field, and selects the first result.
+    pub(crate) fn set_text(&self, text: String) {
+        self.text.set(text);
         self.chosen.set(0);
     }
 

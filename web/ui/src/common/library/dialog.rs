@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use raftarium_sim::whiteboard::read;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -11,6 +12,7 @@ use super::listing::{Listing, Row, Section};
 use super::search::{GLOSSARY, Index};
 use crate::browser::{document, element};
 use crate::common::glossary::use_glossary;
+use crate::common::paste::{in_lines, in_one_line, open_pasted, pasted};
 use crate::common::questions::{open_empty_board, use_questions};
 use crate::state::{Action, BoardAction, Dispatch, OpenAction, PanelAction, Shelf, Wanted, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
@@ -23,6 +25,8 @@ const TABS: [(Shelf, &str); 3] =
 const RESULTS: &str = "stories";
 const WORDS: Words =
     Words { name: "Search", placeholder: "Figure 8, fsync, a question, or a whole post", list: RESULTS };
+const ASK: &str = "Ask on the whiteboard";
+const OWN_LOGS: &str = "Your logs";
 /// The ranking ignores shorter words, so the tab keeps its whole list until the text has this length.
 const SHORTEST_SEARCH: usize = 3;
 
@@ -42,7 +46,9 @@ pub(crate) fn Library(&Props { shelf }: &Props) -> Html {
     let dispatch = use_dispatch();
     let modal = use_modal(on(&dispatch, PanelAction::ShowLibrary(None)));
     let finder = use_search(shelf);
-    let listing = use_listing(shelf, finder.text());
+    let text = in_lines(finder.text());
+    let listing = use_listing(shelf, &text);
+    let has_logs = *use_memo(text.clone(), |text| has_logs(text));
     {
         let finder = finder.clone();
         use_effect_with(shelf, move |_| finder.choose_first());
@@ -56,13 +62,25 @@ pub(crate) fn Library(&Props { shelf }: &Props) -> Html {
             action
         })
     };
-    let files: Vec<Wanted> = listing.rows().map(|row| row.wanted.clone()).collect();
-    let count = files.len();
-    let take = leave.reform(move |at: usize| Action::from(OpenAction::Want(files[at].clone())));
+    let ask =
+        leave.reform(move |()| if text.trim().is_empty() { BoardAction::Resume } else { open_pasted(&text) }.into());
 
+    // The whiteboard is the first result for a text with logs.
+    let first_row = usize::from(has_logs);
+    let files: Vec<Wanted> = listing.rows().map(|row| row.wanted.clone()).collect();
+    let count = first_row + files.len();
+    let take = {
+        let (ask, leave) = (ask.clone(), leave.clone());
+        Callback::from(move |at: usize| match at.checked_sub(first_row) {
+            Some(row) => leave.emit(Action::from(OpenAction::Want(files[row].clone()))),
+            None => ask.emit(()),
+        })
+    };
+
+    let onpaste = keep_line_breaks(&finder);
     let is_browsing = shelf == Shelf::Questions && !is_search(finder.text()) && !listing.sections.is_empty();
     html! {
-        <dialog ref={modal.node.clone()} class="palette library" aria-label="Library" onclick={modal.beside()}>
+        <dialog ref={modal.node.clone()} class="palette library" aria-label="Library" onclick={modal.beside()} {onpaste}>
             <div class="shelves">
                 { tabs(&dispatch, shelf) }
                 { modal.close_button() }
@@ -74,11 +92,14 @@ pub(crate) fn Library(&Props { shelf }: &Props) -> Html {
                     { subjects(&listing) }
                 }
                 <div id={RESULTS} class="stories" role="listbox" aria-label="Results" tabindex="-1">
-                    { for sections(&listing, &finder, &take) }
+                    if has_logs {
+                        { own_logs(&finder, count, &ask) }
+                    }
+                    { for sections(&listing, &finder, first_row, &take) }
                 </div>
             </div>
             if shelf == Shelf::Questions {
-                { other_ways(&leave) }
+                { other_ways(&leave, &ask) }
             } else if shelf == Shelf::Lessons {
                 <button type="button" class="button" onclick={on(&dispatch, PanelAction::ShowResult(true))}>
                     { "Result of the exam" }
@@ -103,6 +124,27 @@ fn use_search(shelf: Shelf) -> Finder {
         }
     });
     finder
+}
+
+/// Returns a listener that pastes several lines into the search field, with a sign for each line break.
+fn keep_line_breaks(finder: &Finder) -> Callback<Event> {
+    let finder = finder.clone();
+    Callback::from(move |event: Event| {
+        let Some(text) = pasted(&event).filter(|text| text.trim().contains('\n')) else { return };
+        let Some(field) = event.target_dyn_into::<HtmlInputElement>() else { return };
+
+        let line = in_one_line(&text);
+        let end = field.selection_start().ok().flatten().unwrap_or(0) + line.encode_utf16().count() as u32;
+        if field.set_range_text(&line).and_then(|()| field.set_selection_range(end, end)).is_ok() {
+            event.prevent_default();
+            finder.set_text(field.value());
+        }
+    })
+}
+
+/// Whether a text has the logs of a cluster. A single row may be a search, such as "Figure: 8".
+fn has_logs(text: &str) -> bool {
+    read(text).is_ok_and(|board| board.servers.len() > 1 && board.servers.iter().any(|server| !server.log.is_empty()))
 }
 
 /// Returns the content of a tab for the text in the search field.
@@ -175,9 +217,28 @@ fn subjects(listing: &Listing) -> Html {
     html! { <nav class="subjects" aria-label="Subjects">{ for buttons }</nav> }
 }
 
-/// Returns the results under their headings. The rows are numbered through all sections.
-fn sections(listing: &Listing, finder: &Finder, take: &Callback<usize>) -> Vec<Html> {
-    let selected = finder.at(listing.rows().count());
+/// Returns the first of `count` results, which opens the text on the whiteboard.
+fn own_logs(finder: &Finder, count: usize, ask: &Callback<()>) -> Html {
+    html! {
+        <div role="group" aria-label={OWN_LOGS}>
+            <h3 role="presentation">{ OWN_LOGS }</h3>
+            <div
+                id={finder.id(0)}
+                class="option"
+                role="option"
+                aria-selected={(finder.at(count) == 0).to_string()}
+                onclick={ask.reform(|_| ())}
+            >
+                <span class="name">{ ASK }</span>
+                <span class="says">{ "The whiteboard draws the logs in your text, and answers for them." }</span>
+            </div>
+        </div>
+    }
+}
+
+/// Returns the results under their headings. The rows are numbered through all sections, from `first` on.
+fn sections(listing: &Listing, finder: &Finder, mut first: usize, take: &Callback<usize>) -> Vec<Html> {
+    let selected = finder.at(first + listing.rows().count());
     let progress = latest().visitor.progress;
     let option = |section: &Section, row: &Row, number: usize| {
         html! {
@@ -202,7 +263,6 @@ fn sections(listing: &Listing, finder: &Finder, take: &Callback<usize>) -> Vec<H
     };
 
     let mut sections = Vec::new();
-    let mut first = 0;
     for (position, section) in listing.sections.iter().enumerate() {
         sections.push(html! {
             <div key={section.title.clone()} id={section_id(position)} role="group" aria-label={section.title.clone()}>
@@ -216,12 +276,10 @@ fn sections(listing: &Listing, finder: &Finder, take: &Callback<usize>) -> Vec<H
 }
 
 /// Returns the ways for somebody whose question is not in the library.
-fn other_ways(leave: &Dispatch) -> Html {
+fn other_ways(leave: &Dispatch, ask: &Callback<()>) -> Html {
     html! {
         <p class="library-foot">
-            <button type="button" class="ask-why" onclick={on(leave, BoardAction::Resume)}>
-                { "Ask on the whiteboard" }
-            </button>
+            <button type="button" class="ask-why" onclick={ask.reform(|_| ())}>{ ASK }</button>
             <button type="button" class="ask-why" onclick={on(leave, open_empty_board())}>
                 { "Change a rule on an empty board" }
             </button>
