@@ -17,6 +17,7 @@ pub(crate) mod key;
 pub(crate) mod kv;
 pub(crate) mod link;
 pub(crate) mod log_command;
+pub(crate) mod manual;
 pub(crate) mod name;
 pub(crate) mod naming;
 pub(crate) mod op;

@@ -47,6 +47,7 @@ use raftarium_core::Instant;
 
 use crate::model::command::{Command, Timed};
 use crate::model::command_error::CommandError;
+use crate::model::manual::Handover;
 use crate::model::reason::{Decision, Reason};
 use crate::model::run::{RUN_END, Run, RunError};
 use crate::model::run_check::RunCheck;
@@ -223,6 +224,14 @@ impl Timeline {
     #[must_use]
     pub fn records_from(&self, first: RecordId) -> &[Record] {
         self.trace.from(first.0)
+    }
+
+    /// Returns the moment from which a run that has begun on a whiteboard goes on by itself. The commands up to that
+    /// moment have only prepared the cluster.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn handover(&self) -> Option<Instant> {
+        Handover::of(self.setup(), self.commands()).map(|handover| handover.at)
     }
 
     /// Returns the position of the first kept record. This is 0, unless the trace exceeds the

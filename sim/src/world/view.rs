@@ -16,8 +16,10 @@ use serde::{Deserialize, Serialize};
 use crate::model::address::Address;
 use crate::model::crdt::{Local, MergeBytes};
 use crate::model::disk::{Corruption, DiskSettings};
+use crate::model::initial::{Initial, InitialContent};
 use crate::model::link::LinkSettings;
 use crate::model::log_command::LogCommand;
+use crate::model::manual::{UNNAMED_KEY, is_manual};
 use crate::model::op::Op;
 use crate::model::packet::{Glimpse, PacketClass, PacketId};
 use crate::model::request::Request;
@@ -163,6 +165,8 @@ pub struct EntryView {
     /// The cluster's membership from this entry on, if the entry changes it.
     pub membership: Option<Membership>,
     /// A command that is no [`Op`], as text: a command of a real cluster, or `session` if the entry opens a session.
+    /// It is empty if the entry was given by its term alone. For a whiteboard's command that is no assignment, it has the
+    /// author's word, and `op` is the write that stands in for it.
     pub command: Option<String>,
     /// Whether this server has the entry on its disk.
     pub durable: bool,
@@ -181,7 +185,8 @@ impl EntryView {
         let is = |text: &str, before: &str, number: u64| {
             text.strip_prefix(before).is_some_and(|rest| rest == alloc::format!("{number}"))
         };
-        matches!(&self.op, Some(Op::Put { key, value })
+        self.command.as_deref() == Some("")
+            || matches!(&self.op, Some(Op::Put { key, value })
             if is(key, "entry ", self.id.index.0) && is(value, "term ", self.id.term.0))
     }
 }
@@ -295,6 +300,8 @@ impl World {
             merged: local_view(&merged, 0),
             merge_bytes,
         };
+        // No client has asked for the writes that stand in for a whiteboard's entries.
+        view.requests.retain(|request| self.stand_in(&request.op).is_none());
         self.playback.iter().for_each(|playback| playback.player.show(&mut view, count));
         view
     }
@@ -305,7 +312,9 @@ impl World {
         while last.index >= first
             && let Some((entry, before)) = self.checks.entry(last)
         {
-            entries.push(entry_view(&entry, self.is_recorded(), true, false, false));
+            let mut view = entry_view(&entry, self.is_recorded(), true, false, false);
+            self.add_given_command(&mut view);
+            entries.push(view);
             last = EntryId::new(last.index.prev(), before);
         }
         entries.reverse();
@@ -315,10 +324,32 @@ impl World {
     pub(crate) fn server_view(&self, server: &Server, count: usize) -> ServerView {
         let (local, share) = self.local(server.id);
         let mut view = server.view(self.now(), local_view(&local, share), count);
-        for entry in view.log.iter_mut().filter(|entry| !entry.committed) {
-            entry.committed = self.checks.is_committed(entry.id);
+        for entry in &mut view.log {
+            entry.committed = entry.committed || self.checks.is_committed(entry.id);
+            self.add_given_command(entry);
         }
         view
+    }
+
+    /// Adds the command that the author has given an entry, where the log stores something else in its place.
+    fn add_given_command(&self, entry: &mut EntryView) {
+        let EntryId { index, term } = entry.id;
+        let is_empty_in = |initial: &Initial| {
+            let given = usize::try_from(index.prev().0).ok().and_then(|place| initial.log.get(place));
+            given.is_some_and(|given| given.term == term && given.content == InitialContent::NoOp)
+        };
+
+        if let Some(word) = entry.op.as_ref().and_then(|op| self.stand_in(op)) {
+            entry.command = Some(if word.parse() == Ok(index.0) { String::new() } else { word.into() });
+        } else if entry.op.is_none() && entry.membership.is_none() && self.setup().initial.iter().any(is_empty_in) {
+            entry.command.get_or_insert_default();
+        }
+    }
+
+    /// Returns the value of a write that only stands in for an entry of a whiteboard.
+    fn stand_in<'a>(&self, op: &'a Op) -> Option<&'a str> {
+        let Op::Put { key, value } = op else { return None };
+        (key == UNNAMED_KEY && is_manual(self.setup())).then_some(value)
     }
 }
 

@@ -5,6 +5,7 @@ mod copy;
 mod handing_in;
 mod harm;
 mod histories;
+mod letting_run;
 mod names;
 mod paper;
 mod practice;

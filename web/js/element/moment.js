@@ -1,7 +1,7 @@
 // @ts-check
 // Marks a win and a commit at the leader for a moment, so that nobody misses them.
 
-/** @typedef {{ index: number, committed: boolean, op?: { key: string, value?: string } | null }} Entry */
+/** @typedef {{ index: number, committed: boolean, op?: { key: string, value?: string } | null, command?: string | null }} Entry */
 /** @typedef {{ role: string | null, term: number, commitIndex: number, log: Entry[] }} Server */
 
 /** The length of a moment in simulated milliseconds, as in the lab. */
@@ -19,8 +19,8 @@ export function findFeat(before, { role, term, commitIndex, log }) {
   if (before.role !== role || before.term !== term) return `wins term ${term}`;
 
   // The no-op follows every election at once, and would hide the win.
-  const op = commitIndex > before.commitIndex && log.find(({ index }) => index === commitIndex)?.op;
-  if (!op) return undefined;
-  const write = `${op.key}=${op.value}`;
-  return `commits ${op.value && write.length <= WRITE_MAX ? write : `#${commitIndex}`}`;
+  const entry = commitIndex > before.commitIndex && log.find(({ index }) => index === commitIndex);
+  if (!entry || !entry.op) return undefined;
+  const write = entry.command ?? (entry.op.value && `${entry.op.key}=${entry.op.value}`);
+  return `commits ${write && write.length <= WRITE_MAX ? write : `#${commitIndex}`}`;
 }

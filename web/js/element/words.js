@@ -13,10 +13,10 @@ export const roleOf = ({ role }) => (role === "preCandidate" ? "candidate" : (ro
 export const standingOf = (server, view) => (server.role === "leader" && server.term < findLeader(view).term ? "old leader" : roleOf(server));
 
 // Returns the text below the term of an entry.
-export function commandOf({ index, term, op, membership }) {
+export function commandOf({ index, term, op, membership, command }) {
+  // The author has given the entry only its term, or a word that is no assignment.
+  if (command === "" || (op && command)) return command;
   if (!op) return membership ? "members" : "no-op";
-  // In given logs, the simulation stores the command `add` as `entry=add`, and a bare term as `entry=INDEX`.
-  if (op.key === "entry" && op.value) return op.value === `${index}` ? "" : op.value;
   // A scenario can describe a log by its terms alone.
   if (op.key === `entry ${index}` && op.value === `term ${term}`) return "";
   return op.value ? `${op.key}=${op.value}` : `${op.key} ${op.type}`;

@@ -52,10 +52,11 @@ pub fn tile(entry: &EntryView) -> Tile {
 /// Returns the content of an entry, in short: `x=1`, `no-op`, `members 1 2 3`.
 #[must_use]
 pub fn carried(entry: &EntryView) -> String {
-    match (&entry.op, &entry.membership) {
-        (Some(op), _) => op.to_string(),
-        (None, Some(membership)) => members(membership),
-        (None, None) => entry.command.clone().unwrap_or_else(|| "no-op".to_owned()),
+    match (&entry.command, &entry.op, &entry.membership) {
+        (Some(command), ..) => command.clone(),
+        (None, Some(op), _) => op.to_string(),
+        (None, None, Some(membership)) => members(membership),
+        (None, None, None) => "no-op".to_owned(),
     }
 }
 

@@ -12,6 +12,7 @@ use raftarium_core::{Instant, NodeId};
 use serde::Serialize;
 
 use super::Remark;
+use crate::model::manual::{UNNAMED_KEY, is_manual};
 use crate::world::World;
 use crate::world::server::Process;
 use crate::world::server::changes::KEYS_MAX;
@@ -57,15 +58,19 @@ impl Data {
         };
         let (kv, changes) = (&running.machine.kv, running.machine.changes.latest_first());
 
+        // A whiteboard's commands that are no assignments change no data.
+        let is_data = |key: &str| key != UNNAMED_KEY || !is_manual(world.setup());
+
         let mut data = Self::default();
-        for change in changes {
+        for change in changes.iter().filter(|change| is_data(&change.key)) {
             let is_fresh = world.now().since(change.at) < FRESH && Some(change.at) > told;
             let value = kv.value(&change.key);
             if value.is_some() || is_fresh {
                 data.add(&change.key, value, is_fresh);
             }
         }
-        for (key, value) in kv.iter().filter(|(key, _)| changes.iter().all(|change| change.key != *key)) {
+        for (key, value) in kv.iter().filter(|(key, _)| is_data(key) && changes.iter().all(|change| change.key != *key))
+        {
             data.add(key, Some(value), false);
         }
         Some(data)
@@ -115,7 +120,8 @@ impl Data {
         if self.is_down || !self.pairs.is_empty() || self.more > 0 {
             return None;
         }
-        let first = server.log.iter().find(|entry| entry.op.is_some() && !entry.is_bare())?;
+        let first =
+            server.log.iter().find(|entry| entry.op.is_some() && entry.command.is_none() && !entry.is_bare())?;
         (first.id.index > server.applied).then(|| Remark {
             text: "not applied yet".into(),
             abridged: Some("not applied".into()),

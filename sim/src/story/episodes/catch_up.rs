@@ -214,7 +214,8 @@ fn deleted(repair: &Repair) -> String {
     let ends = repair.deleted.first().zip(repair.deleted.last()).map(|(first, last)| (first.id.index, last.id.index));
     let (first, last) = repair.conflict.map(|it| (it.index, it.last)).or(ends).unwrap_or_default();
 
-    let writes = repair.deleted.iter().filter(|entry| !entry.is_bare()).filter_map(|entry| entry.op.as_ref());
+    let writes = repair.deleted.iter().filter(|entry| entry.command.is_none() && !entry.is_bare());
+    let writes = writes.filter_map(|entry| entry.op.as_ref());
     let mut parts = Vec::from_iter(writes.take(WRITES_NAMED).map(name));
     if parts.is_empty() {
         return entries(first, last);

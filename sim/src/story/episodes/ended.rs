@@ -94,6 +94,11 @@ impl Ended {
         if wanted(&self.0.back()?.end) { self.take(wanted) } else { None }
     }
 
+    /// Removes the episodes that are not `wanted`.
+    pub(super) fn retain(&mut self, wanted: &dyn Fn(&EpisodeEnd) -> bool) {
+        self.0.retain(|episode| wanted(&episode.end));
+    }
+
     /// Offers each episode to `change`, which returns whether the episode needs new words.
     pub(super) fn amend(&mut self, change: &mut dyn FnMut(&mut EpisodeEnd) -> bool) {
         for episode in &mut self.0 {

@@ -112,6 +112,10 @@ impl Happening {
         !self.is_action() && !matches!(self.record.what, TraceEvent::Node { event: Event::Removed { .. }, .. })
     }
 
+    pub(super) const fn is_violation(&self) -> bool {
+        matches!(self.record.what, TraceEvent::Violated(_))
+    }
+
     /// Whether this server crashes in it.
     pub(super) fn crashes(&self, server: NodeId) -> bool {
         self.process() == Some(Process::Crashes) && self.servers.contains(&server)

@@ -136,6 +136,13 @@ impl Gaps {
         }
     }
 
+    /// Opens a gap for all followers of all leaders.
+    pub(super) fn open_all(&mut self, servers: &Servers) {
+        for follower in (1..=self.peers.len() as u64).map(NodeId) {
+            self.come_back(follower, servers);
+        }
+    }
+
     /// Notes that a success has reached the leader, which may end its search.
     pub(super) fn end_probe(&mut self, leader: NodeId, follower: NodeId) {
         if let Some(link) = self.link(leader, follower) {

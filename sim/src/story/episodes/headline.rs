@@ -53,6 +53,11 @@ struct HeadlineWriter<'a> {
 }
 
 pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
+    if reader.is_preparing(reach.view.now) {
+        let words = Words::new(Topic::Running, "The whiteboard sets up the cluster.".into());
+        return words.into_line(RecordId(0), RecordId(0), Instant::ZERO);
+    }
+
     let repair = catch_up::running(&reader.repairs, reach);
     let writer = HeadlineWriter { reader, reach, repair: repair.as_ref() };
     let line = if reader.requests.is_stream(reach) { writer.during_stream() } else { writer.after_action() };
@@ -61,6 +66,10 @@ pub(super) fn of(reader: &Reader, reach: Reach<'_>) -> Line {
 
 /// Returns the count that stands beside `headline` where no question depends on it.
 pub(super) fn meter(reader: &Reader, reach: Reach<'_>, headline: &Line) -> Option<Meter> {
+    if reader.is_preparing(reach.view.now) {
+        return None;
+    }
+
     // The count that has decided a vote or a write stays for a moment, so that the reader sees it reach the majority.
     let is_recent = reach.view.now.since(headline.at) < reader.servers.usual.election_timeout_max;
     let counts_members = headline.meter.as_ref().is_some_and(|meter| !reach.is_outdated(meter.by));

@@ -227,6 +227,10 @@ impl Story {
     /// moment.
     #[must_use]
     pub fn running(&self, view: &View, most: usize) -> Vec<Line> {
+        if self.reader.is_preparing(view.now) {
+            return Vec::new();
+        }
+
         let all = Running::all(&self.reader);
         let latest = &all[all.len().saturating_sub(most)..];
         latest.iter().filter_map(|episode| episode.line(&self.reader.terms, self.reach(view))).collect()
@@ -250,6 +254,9 @@ impl Story {
     /// moment.
     #[must_use]
     pub fn repairs(&self, view: &View) -> Vec<Repair> {
+        if self.reader.is_preparing(view.now) {
+            return Vec::new();
+        }
         self.reader.repairs.shown(self.reach(view))
     }
 

@@ -2,7 +2,7 @@
 
 use alloc::boxed::Box;
 
-use raftarium_core::{EntryId, Event, Membership, NodeId};
+use raftarium_core::{EntryId, Event, Instant, Membership, NodeId};
 
 use super::ended::{Ended, EpisodeEnd};
 use super::events::Happening;
@@ -27,6 +27,8 @@ pub(super) struct Reader {
     pub(super) ended: Ended,
     /// The latest fault, repair or other change from outside.
     pub(super) last_fault: RecordId,
+    /// The end of the preparation, if the run has begun on a whiteboard.
+    handover: Option<Instant>,
 }
 
 impl Default for Reader {
@@ -39,6 +41,7 @@ impl Default for Reader {
             repairs: Repairs::default(),
             ended: Ended::default(),
             last_fault: RecordId(0),
+            handover: None,
         }
     }
 }
@@ -47,13 +50,24 @@ impl Reader {
     pub(super) fn at_start(timeline: &Timeline) -> Self {
         let (servers, requests) = (Servers::at_start(timeline), Requests::new(timeline.setup()));
         let repairs = Repairs::new(requests.batches || servers.is_recorded);
-        Self { servers, requests, repairs, ..Self::default() }
+        Self { servers, requests, repairs, handover: timeline.handover(), ..Self::default() }
+    }
+
+    /// Whether a whiteboard still prepares the cluster at this time.
+    pub(super) fn is_preparing(&self, now: Instant) -> bool {
+        Some(now) < self.handover
     }
 
     /// Reads `records`, which end at the current moment of `timeline`.
     pub(super) fn read_all(&mut self, records: &[Record], timeline: &Timeline) {
         for record in records {
             self.read(record, timeline);
+            if Some(record.at) <= self.handover {
+                self.forget_news();
+            }
+            if Some(record.at) == self.handover {
+                self.repairs.start_over(&self.servers);
+            }
         }
 
         self.requests.assess(&self.servers, timeline);
@@ -84,7 +98,10 @@ impl Reader {
         self.servers.read(&record.what);
         self.terms.read(record, &self.servers, timeline, &mut self.ended);
         self.follow_change(record, timeline);
-        if let Some(end) = self.requests.read(record, &mut self.servers, timeline) {
+        // The requests of a preparation only fill the logs, so a late answer is no news either.
+        if let Some(end) = self.requests.read(record, &mut self.servers, timeline)
+            && !matches!(&end, EpisodeEnd::Answered { pending, .. } if self.is_preparing(pending.request.asked))
+        {
             self.ended.push(end.began().unwrap_or(record.id), record, end);
         }
 
@@ -97,6 +114,15 @@ impl Reader {
             }
             self.ended.push(result.began(), record, EpisodeEnd::CaughtUp(result));
         }
+    }
+
+    /// Keeps only what still matters after a preparation: the state of the cluster, the elections and the changes of the
+    /// members that go on, and the broken rules.
+    fn forget_news(&mut self) {
+        self.ended.retain(&|end| matches!(end, EpisodeEnd::Happened(happening) if happening.is_violation()));
+        self.requests.forget();
+        self.terms.defeats.clear();
+        (self.terms.losses, self.terms.crash, self.last_fault) = (0, None, RecordId(0));
     }
 
     fn begin_change(&mut self, leader: NodeId, after: &Membership, record: &Record, timeline: &Timeline) {

@@ -84,6 +84,12 @@ impl Default for Requests {
 }
 
 impl Requests {
+    /// Forgets the requests so far, so that none of them gets a sentence.
+    pub(super) fn forget(&mut self) {
+        self.pending.clear();
+        (self.last_began, self.burst, self.last_server) = (RecordId(0), 0, None);
+    }
+
     pub(super) fn new(setup: &Setup) -> Self {
         let batches = setup.hosts.iter().any(|host| !host.turn_max.is_zero() || host.blocks_on_writes);
         Self { batches, ..Self::default() }

@@ -7,6 +7,7 @@ use raftarium_core::{Event, LogIndex, Membership, Mistakes, NodeId, Settings, Te
 use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
 use crate::model::link::LinkSettings;
+use crate::model::manual::Handover;
 use crate::model::order::Order;
 use crate::model::trace::TraceEvent;
 use crate::timeline::Timeline;
@@ -19,7 +20,7 @@ const LOSS_PPM_MAX: u32 = 200_000;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Servers {
     all: Vec<TrackedServer>,
-    /// The settings, the links and the disks of the setup.
+    /// The settings, the links and the disks of the setup. A run from a whiteboard has the settings of its handover.
     pub(super) usual: Settings,
     pub(super) usual_link: LinkSettings,
     usual_disk: DiskSettings,
@@ -57,9 +58,10 @@ impl Servers {
     /// Returns the servers before the first kept record.
     pub(super) fn at_start(timeline: &Timeline) -> Self {
         let setup = timeline.setup();
+        let handover = Handover::of(setup, timeline.commands());
         let mut servers = Self {
             all: Self::with_first_members(timeline),
-            usual: setup.raft.clone(),
+            usual: handover.map_or(&setup.raft, |handover| handover.settings).clone(),
             usual_link: setup.link,
             usual_disk: setup.disk,
             is_recorded: timeline.world().is_recorded() || timeline.world().is_foreign(),

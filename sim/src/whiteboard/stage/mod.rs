@@ -42,9 +42,6 @@ use crate::outlook::log::Log;
 use crate::outlook::pending::Logs;
 use crate::world::World;
 
-/// Longer than any run by hand. A jump of the leader's clock by this time sends its heartbeats.
-const HEARTBEAT: Duration = Duration::from_secs(30 * 60);
-const ELECTION_TIMEOUT: Duration = Duration::from_secs(12 * 60 * 60);
 /// The simulated time between two steps. It exceeds the latency, so the picture of a step shows no lost messages.
 const PAUSE: Duration = Duration::from_millis(20);
 /// The most commands of a run. The history of a full board needs about half of them.

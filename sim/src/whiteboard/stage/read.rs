@@ -10,11 +10,12 @@ use raftarium_core::{Body, LogIndex, Node, NodeId};
 
 use super::arrows::Arrow;
 use super::effects::{Effect, Reading, Report, Value};
-use super::small::{CLIENT, UNNAMED_KEY, assignment};
+use super::small::{CLIENT, assignment};
 use super::{ManualWorld, Refusal, Waiting};
 use crate::model::address::{Address, position};
 use crate::model::command::{Command, PacketAct};
 use crate::model::key::KeyOutput;
+use crate::model::manual::UNNAMED_KEY;
 use crate::model::op::{Op, ReadBy};
 use crate::model::request::{Answer, RequestStatus};
 use crate::outlook::log::majority;

@@ -8,11 +8,12 @@ use raftarium_core::{EntryId, HardState, LogIndex, NodeId};
 
 use super::arrows::Arrow;
 use super::effects::{Effect, Report};
-use super::{HEARTBEAT, ManualWorld, Refusal, Waiting};
+use super::{ManualWorld, Refusal, Waiting};
 use crate::explanations::figure;
 use crate::model::address::{Address, ClientId, position};
 use crate::model::command::{Command, PacketAct};
 use crate::model::disk::DiskSettings;
+use crate::model::manual::{HEARTBEAT, UNNAMED_KEY};
 use crate::model::op::Op;
 use crate::model::text::count;
 use crate::whiteboard::board::INDEX_MAX;
@@ -21,8 +22,6 @@ use crate::whiteboard::step::{Deed, Handling, Messages};
 /// Steps can append entries after the longest log that a board can have.
 const LENGTH_MAX: u64 = INDEX_MAX + 50;
 pub(super) const CLIENT: ClientId = ClientId(1);
-/// The key of commands that name none.
-pub(super) const UNNAMED_KEY: &str = "entry";
 
 /// Splits a command such as `x=1` at its sign.
 pub(super) fn assignment(command: &str) -> Option<(&str, &str)> {

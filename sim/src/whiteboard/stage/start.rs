@@ -13,11 +13,12 @@ use raftarium_core::{EntryId, LogIndex, Mistakes, NodeId, Persistent, Settings, 
 use super::labels::Labels;
 use super::large::Reach;
 use super::small::write;
-use super::{ELECTION_TIMEOUT, HEARTBEAT, ManualWorld, PAUSE, Refusal, words};
+use super::{ManualWorld, PAUSE, Refusal, words};
 use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
 use crate::model::host::HostSettings;
 use crate::model::initial::{Initial, InitialContent, InitialEntry};
+use crate::model::manual::{ELECTION_TIMEOUT, HEARTBEAT};
 use crate::model::order::Order;
 use crate::model::paper;
 use crate::model::setup::Setup;

@@ -32,6 +32,8 @@ pub(crate) struct Digest {
     firsts: Vec<(RecordId, NodeId, Asks)>,
     /// The settings at the start of the run. A command that restores them heals a fault.
     setup: Rc<Setup>,
+    /// The end of the preparation, if the run has begun on a whiteboard.
+    handover: Option<Instant>,
 }
 
 /// An event that people can jump to.
@@ -69,6 +71,11 @@ impl Digest {
         Self { setup: Rc::new(setup.clone()), ..Self::default() }
     }
 
+    /// Leaves out the commands with which a whiteboard has prepared the run up to `handover`, and their effects.
+    pub(crate) fn after(self, handover: Option<Instant>) -> Self {
+        Self { handover, ..self }
+    }
+
     /// Reads a whole trace.
     pub(crate) fn read(&mut self, records: &[Record]) {
         self.read_next(records, records);
@@ -78,6 +85,13 @@ impl Digest {
     pub(crate) fn read_next(&mut self, next: &[Record], all: &[Record]) {
         for record in next {
             self.lives.read(record);
+            if Some(record.at) <= self.handover && !matches!(record.what, TraceEvent::Violated(_)) {
+                if Some(record.at) == self.handover {
+                    self.note_leader(record);
+                }
+                continue;
+            }
+
             let kind = self.mark(record);
             self.tell(record, kind, all);
             if let Some((server, asks)) = first(record)
@@ -119,11 +133,7 @@ impl Digest {
     fn tell(&mut self, record: &Record, kind: Option<MarkKind>, all: &[Record]) {
         let (event, at) = (record.id.0, record.at);
         if Lives::cares(record) {
-            let leader = self.lives.leader();
-            let leader = leader.map(|(server, term)| Leader { server, name: server.to_string().into(), term });
-            if self.chronicle.is_empty() || self.chronicle.leader() != leader.as_ref() {
-                Rc::make_mut(&mut self.chronicle).led_by(event, at, leader);
-            }
+            self.note_leader(record);
         }
         if self.chronicle.leader().is_some_and(|leader| writes::affects(record, leader.server)) {
             Rc::make_mut(&mut self.chronicle).begin_stretch(event, at);
@@ -137,6 +147,15 @@ impl Digest {
         };
         if let Some(words) = self.words(record, all) {
             Rc::make_mut(&mut self.chronicle).note(Note { event, at, tone, words: words.into() });
+        }
+    }
+
+    /// Begins a reign if the leader has changed.
+    fn note_leader(&mut self, record: &Record) {
+        let leader = self.lives.leader();
+        let leader = leader.map(|(server, term)| Leader { server, name: server.to_string().into(), term });
+        if self.chronicle.is_empty() || self.chronicle.leader() != leader.as_ref() {
+            Rc::make_mut(&mut self.chronicle).led_by(record.id.0, record.at, leader);
         }
     }
 
@@ -293,7 +312,8 @@ mod tests {
     use super::*;
     use crate::fixture;
     use raftarium_sim::core::{Mistake, Mistakes, NodeId};
-    use raftarium_sim::{DiskSettings, LinkSettings, PacketClass};
+    use raftarium_sim::whiteboard::{Whiteboard, read};
+    use raftarium_sim::{DiskSettings, LinkSettings, PacketClass, Timeline};
 
     #[test]
     fn an_election_is_marked_before_its_leader() {
@@ -320,6 +340,22 @@ mod tests {
 
         let notes = Vec::from_iter(digest.chronicle.notes().iter().map(|note| &*note.words));
         assert_eq!([notes[0], notes[2], notes[5]], ["S2 crashes", "S2, S3 and S5 crash", "S2, S3 and S5 restart"]);
+    }
+
+    #[test]
+    fn the_preparation_of_a_whiteboard_has_no_marks() {
+        let board = read("S1: 1 2 leader term 3\nS2: 1\nS3: 1 crashed").expect("a board");
+        let shared = Whiteboard::new(board).let_it_run().expect("a run");
+        let mut timeline = Timeline::replay(shared.run).expect("a valid run");
+        timeline.seek(shared.at.expect("a moment"));
+        timeline.dispatch(Command::Restart { server: NodeId(3) }).expect("the server exists");
+
+        let mut digest = Digest::of(timeline.setup()).after(timeline.handover());
+        digest.read(timeline.all_records());
+
+        assert_eq!(Vec::from_iter(digest.chronicle.notes().iter().map(|note| &*note.words)), ["S3 restarts"]);
+        assert_eq!(Vec::from_iter(digest.marks.iter().map(|mark| mark.kind)), [MarkKind::Mend]);
+        assert_eq!(digest.chronicle.leader().map(|leader| leader.server), Some(NodeId(1)));
     }
 
     #[test]

@@ -138,7 +138,7 @@ impl RunAction {
 impl LiveRun {
     pub(super) fn of(timeline: Timeline) -> Self {
         let setup = timeline.setup().clone();
-        let mut digest = Digest::of(&setup);
+        let mut digest = Digest::of(&setup).after(timeline.handover());
         digest.read(timeline.all_records());
 
         let (view, mut story) = (timeline.view(), Story::default());

@@ -66,7 +66,7 @@ fn entry_in_short(view: &View, packet: &PacketView, id: EntryId) -> Option<Strin
     let entry = servers.filter_map(|server| entry_at(server, id.index)).find(|entry| entry.id == id)?;
 
     Some(match &entry.op {
-        Some(op) if !entry.is_bare() => command(op),
+        Some(op) if entry.command.is_none() && !entry.is_bare() => command(op),
         None if entry.membership.is_some() => "members".into(),
         None if entry.command.is_none() => "no-op".into(),
         _ => format!("entry {}", id.index),

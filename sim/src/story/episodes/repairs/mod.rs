@@ -116,6 +116,13 @@ impl Repairs {
         }
     }
 
+    /// Forgets the repairs so far. Each follower may lack any entry that its leader has now.
+    pub(super) fn start_over(&mut self, servers: &Servers) {
+        self.all.clear();
+        self.untold.clear();
+        self.gaps.open_all(servers);
+    }
+
     /// Takes a result whose leader has no other repair left, or that has waited for a whole heartbeat.
     pub(super) fn take_result(&mut self, now: Instant, servers: &Servers) -> Option<CatchUp> {
         let is_due = |result: &CatchUp| {

@@ -229,6 +229,7 @@ impl Demand {
 fn length(entry: &EntryView) -> usize {
     match &entry.op {
         _ if entry.is_bare() => 0,
+        _ if entry.command.is_some() => entry.command.as_ref().map_or(0, String::len),
         Some(Op::Put { key, value }) => key.len() + value.len() + 1,
         Some(Op::CompareAndSet { key, expected, value }) => {
             key.len() + expected.as_ref().map_or(4, String::len) + value.len() + 5
@@ -238,7 +239,7 @@ fn length(entry: &EntryView) -> usize {
         Some(Op::Delete { key }) => key.len() + 7,
         None => match &entry.membership {
             Some(members) if members.is_joint() || !members.learners().is_empty() => "S6 learns".len() - 1,
-            _ => entry.command.as_ref().map_or("no-op".len(), String::len),
+            _ => "no-op".len(),
         },
     }
 }

@@ -92,7 +92,7 @@ fn about_doom(view: &View, server: &ServerView, first: &EntryView) -> Option<Rem
 
     let subject = match &first.op {
         _ if first.id != server.log.last()?.id => "these entries".to_owned(),
-        Some(op) if !first.is_bare() => op.to_string(),
+        Some(_) if !first.is_bare() => names::carried(first),
         _ => "this entry".to_owned(),
     };
     Some(remark(format!("{subject} can never commit"), "doomed"))

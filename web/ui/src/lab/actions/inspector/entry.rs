@@ -55,7 +55,9 @@ pub(crate) fn entry_facts(dispatch: &Dispatch, state: &State, entry: LogCell) ->
             <p class="reason">{ reason }</p>
             { buttons(dispatch, state, subject, &subject.name(view)) }
             <dl class="facts">
-                { fact("Content", names::carried(entry)) }
+                if !entry.is_bare() {
+                    { fact("Content", names::carried(entry)) }
+                }
                 { fact(&format!("At {server}"), stage) }
                 { fact("On disk", if durable.is_empty() { "nowhere".to_owned() } else { list(&durable) }) }
                 if !unsaved.is_empty() {
@@ -82,8 +84,7 @@ fn future(state: &State, entry: &EntryView, durable: &[NodeId]) -> Future {
         return Future { verdict: "This entry is committed.", reason };
     }
 
-    let is_empty = entry.op.is_none() && entry.membership.is_none() && entry.command.is_none();
-    let purpose = if is_empty { " A new leader starts its term with a no-op." } else { "" };
+    let purpose = if names::is_no_op(entry) { " A new leader starts its term with a no-op." } else { "" };
     let verdict = match fate {
         Fate::Safe => "It is safe: no leader can replace it, although no leader has committed it yet.",
         Fate::Open => "It is not committed, and can still be lost.",

@@ -7,11 +7,11 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use raftarium_sim::Run;
 use raftarium_sim::core::Instant;
 use raftarium_sim::gallery::Path;
 use raftarium_sim::scenario::{Scenario, VERSION};
 use raftarium_sim::whiteboard::{Outcome, Whiteboard, read};
-use raftarium_sim::{InitialContent, Op, Run};
 use serde_json::{Map, Value, json};
 
 use super::file::PARTS_MAX;
@@ -94,14 +94,6 @@ impl BareScenario {
 
         let mut scenario = whiteboard.to_scenario()?;
         scenario.steps.iter_mut().for_each(|step| step.say = None);
-
-        // The whiteboard fills a bare term with a no-op, but a lesson would print that word in the entry.
-        for server in scenario.world.initial.iter_mut().flatten() {
-            for (index, entry) in (1..).zip(&mut server.log).filter(|(_, it)| it.content == InitialContent::NoOp) {
-                let (key, value) = (format!("entry {index}"), format!("term {}", entry.term));
-                entry.content = InitialContent::Op(Op::Put { key: key.as_str().into(), value: value.as_str().into() });
-            }
-        }
 
         let file: Value = serde_json::from_str(&scenario.to_json()).unwrap_or_default();
         Ok(Self { steps: file["steps"].as_array().cloned().unwrap_or_default(), ..Self::of(&scenario) })
