@@ -6,7 +6,7 @@
 use alloc::vec::Vec;
 
 use raftarium_core::{LogIndex, NodeId, Term};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::world::view::EntryView;
 
@@ -34,7 +34,7 @@ pub struct Repair {
 }
 
 /// The leader's nextIndex for a follower.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pin {
     /// The current value. It can lie after the end of both logs.
     pub next: LogIndex,
@@ -43,7 +43,7 @@ pub struct Pin {
 }
 
 /// A follower has looked for the entry that a request names as prevLogIndex and prevLogTerm.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EntryCheck {
     /// prevLogIndex. It is 0 before the first entry, where all logs are equal.
     pub index: LogIndex,
@@ -52,7 +52,7 @@ pub struct EntryCheck {
 }
 
 /// The result of a consistency check.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Found {
     /// Both logs have the same entry, so the follower accepts the request.
@@ -69,7 +69,7 @@ pub enum Found {
 }
 
 /// An accepted request has brought an entry whose index the follower had filled with another entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conflict {
     /// The index of both entries, and of the first deleted entry.
     pub index: LogIndex,
@@ -82,7 +82,7 @@ pub struct Conflict {
 }
 
 /// The entries that a repair has brought.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Arrived {
     /// The index of the first entry.
     pub first: LogIndex,

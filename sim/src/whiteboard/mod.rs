@@ -43,6 +43,8 @@ mod harm;
 mod history;
 mod mark;
 mod moment;
+#[doc(hidden)]
+pub mod moves;
 mod names;
 mod origin;
 mod past;
@@ -104,6 +106,8 @@ pub struct Whiteboard {
     step: usize,
     /// The stage at the current step, or the reason why no run can begin.
     stage: Result<ManualWorld, Refusal>,
+    /// The place of the wanted line, or of an impossible line before it, and the stage before that line.
+    before_step: Option<(usize, ManualWorld)>,
 }
 
 /// The servers after a line.
@@ -151,7 +155,8 @@ impl Whiteboard {
             Ok(stage) => Frame::of(stage, Report::default(), &mut commitments),
             Err(_) => Frame { at: Instant::ZERO, states: board.states(), report: Report::default() },
         };
-        let mut whiteboard = Self { board, origin, start, frames: Vec::new(), refusal: None, step: 0, stage };
+        let mut whiteboard =
+            Self { board, origin, start, frames: Vec::new(), refusal: None, step: 0, stage, before_step: None };
         whiteboard.play(step, commitments);
         whiteboard
     }
@@ -173,11 +178,18 @@ impl Whiteboard {
                     states: self.start.states.clone(),
                     report: Report::default(),
                 }),
-                Err(refusal) => return self.refusal = Some(refusal),
+                Err(refusal) => {
+                    if self.frames.len() < wanted {
+                        self.before_step = self.stage.clone().ok().map(|stage| (self.step, stage));
+                    }
+                    return self.refusal = Some(refusal);
+                }
             }
 
             if self.frames.len() <= wanted {
-                (self.step, self.stage) = (self.frames.len(), ahead.clone());
+                let before = core::mem::replace(&mut self.stage, ahead.clone());
+                self.before_step = before.ok().map(|stage| (self.step, stage));
+                self.step = self.frames.len();
             }
         }
     }

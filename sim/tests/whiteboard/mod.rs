@@ -6,6 +6,7 @@ mod handing_in;
 mod harm;
 mod histories;
 mod letting_run;
+mod moves;
 mod names;
 mod paper;
 mod practice;

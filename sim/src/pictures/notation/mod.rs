@@ -79,6 +79,8 @@ pub struct Row {
     pub compared: Vec<Comparison>,
     /// The other marks of a log that a leader repairs.
     pub repair: Option<Repaired>,
+    /// Whether the server grants its vote, while the picture shows an election.
+    pub grants_vote: Option<bool>,
     /// Whether applied entries have a mark.
     pub shows_applied: bool,
     /// The last index, if the whole log has scrolled out of sight.

@@ -56,7 +56,9 @@ impl Picture {
     /// Adds the marks of these repairs, as far as their rows and columns are in the picture.
     pub fn mark_repairs(&mut self, repairs: &[Repair]) {
         // The lines of several followers would cover each other.
-        let has_lines = repairs.iter().filter(|repair| repair.check.is_some()).count() == 1;
+        let has_leader = |repair: &&Repair| self.rows.iter().any(|row| row.number as u64 == repair.leader.0);
+        let compares = |repair: &&Repair| comparisons(repair).next().is_some();
+        let has_lines = repairs.iter().filter(has_leader).filter(compares).count() == 1;
 
         for repair in repairs {
             let place = |server: NodeId| self.rows.iter().position(|row| row.number as u64 == server.0);

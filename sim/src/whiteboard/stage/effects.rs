@@ -136,10 +136,10 @@ pub(crate) enum Disks {
 
 /// A decision of the core, with its outcome.
 #[derive(Clone)]
-pub(super) struct Decided {
-    pub(super) server: NodeId,
-    pub(super) event: Event,
-    pub(super) reason: Reason,
+pub(crate) struct Decided {
+    pub(crate) server: NodeId,
+    pub(crate) event: Event,
+    pub(crate) reason: Reason,
 }
 
 impl Decided {

@@ -4,14 +4,11 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{
-    AppendReply, Ballot, Body, EntryId, Event, Header, LogIndex, Message, Mistake, NodeId, Output, Progress, Term,
-    VoteRequest,
-};
+use raftarium_core::{AppendReply, Body, EntryId, Event, LogIndex, Mistake, NodeId, Progress, Term};
 
 use super::arrows::Arrow;
-use super::effects::{Effect, Report};
-use super::{ManualWorld, Refusal, Waiting};
+use super::effects::{Decided, Effect, Report};
+use super::{ManualWorld, Refusal, Response, Waiting};
 use crate::model::address::position;
 use crate::model::command::Command;
 use crate::model::reason::{because_named, section};
@@ -124,32 +121,19 @@ impl ManualWorld {
         })
     }
 
-    /// Asks a copy of a voter for its vote, and returns the reason if it refuses.
+    /// Returns the reason why a voter wouldn't vote for a candidate.
     fn refusal(&self, candidate: NodeId, term: Term, voter: NodeId) -> Option<String> {
-        let Some(mut node) = self.world.node(voter).cloned() else {
-            return Some(format!("{} has crashed", self.names.of(voter)));
-        };
-
-        if !self.reaches(candidate, voter) {
-            return Some(format!("the partition separates {} from {}", self.names.of(candidate), self.names.of(voter)));
-        }
-        if !self.members(candidate).contains(&voter) {
-            return Some(self.no_member(candidate, voter));
-        }
-
-        let last = self.world.node(candidate)?.log().last();
-        let request = VoteRequest { ballot: Ballot::Vote, last, commit: EntryId::ZERO, priority: 0, round: 0 };
-        let body = Body::VoteRequest(request);
-        node.receive(self.world.now(), Message { header: Header::default(), from: candidate, to: voter, term, body })
-            .ok()?;
-
-        while let Some(output) = node.poll() {
-            if let Output::Event(Event::VoteRefused { .. }) = output {
-                let reason = node.take_reason()?;
-                return Some(format!("{} ({})", because_named(voter, &reason, self.names.naming()), section(&reason)));
+        Some(match self.response(candidate, term, voter)? {
+            Response::Crashed => format!("{} has crashed", self.names.of(voter)),
+            Response::Unreachable => {
+                format!("the partition separates {} from {}", self.names.of(candidate), self.names.of(voter))
             }
-        }
-        None
+            Response::NoMember => self.no_member(candidate, voter),
+            Response::Decides(Decided { event: Event::VoteRefused { .. }, reason, .. }) => {
+                format!("{} ({})", because_named(voter, &reason, self.names.naming()), section(&reason))
+            }
+            Response::Decides(_) => return None,
+        })
     }
 
     /// Lets a server lose elections until it is in a term.

@@ -5,11 +5,13 @@
 
 mod arrows;
 pub(super) mod effects;
+mod journal;
 mod labels;
 mod large;
 mod members;
 mod next_index;
 mod partition;
+mod poll;
 mod read;
 mod small;
 mod start;
@@ -25,7 +27,9 @@ use raftarium_core::{EntryId, Instant, Message, Mistakes, Node, NodeId, Settings
 pub(super) use self::arrows::Call;
 pub(super) use self::effects::Report;
 use self::effects::{Decided, Disks, Effect};
+pub(super) use self::journal::{Delivery, Guess};
 use self::labels::Labels;
+pub(super) use self::poll::{Poll, Response};
 use super::answer::{Cell, Role, State};
 use super::board::id_of;
 use super::changes;
@@ -65,6 +69,8 @@ pub(super) struct ManualWorld {
     have_members_changed: bool,
     /// The decisions of the servers during the current step.
     decisions: Vec<Decided>,
+    /// The deliveries of the current step. Only a rehearsal keeps them.
+    journal: Option<Vec<Delivery>>,
 }
 
 /// A message between servers that waits for a step.
@@ -327,9 +333,14 @@ impl ManualWorld {
 
     /// Lets messages travel together, and waits until they have arrived.
     fn deliver(&mut self, messages: &[Waiting]) -> Result<(), Refusal> {
+        let (delivery, earlier) = (self.begin_delivery(messages), self.decisions.len());
         self.act_on(messages, PacketAct::Release)?;
         let last = messages.iter().filter_map(|waiting| self.world.arrives(waiting.id)).max();
         self.pass(last.map_or(Duration::ZERO, |last| last.since(self.world.now())));
+
+        if let Some((journal, delivery)) = self.journal.as_mut().zip(delivery) {
+            journal.push(Delivery { decisions: self.decisions[earlier..].to_vec(), ..delivery });
+        }
         Ok(())
     }
 

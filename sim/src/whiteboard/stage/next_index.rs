@@ -36,7 +36,9 @@ impl ManualWorld {
 
         // The rejection is not part of the story.
         self.decisions.clear();
-        self.hear(leader, &[follower], LogIndex::MAX).map(drop)
+        self.hear(leader, &[follower], LogIndex::MAX)?;
+        self.journal.iter_mut().for_each(Vec::clear);
+        Ok(())
     }
 
     /// Whether a follower would accept a request that follows entries which it has never received.

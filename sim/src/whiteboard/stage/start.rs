@@ -102,6 +102,7 @@ impl ManualWorld {
             groups: Vec::new(),
             have_members_changed: false,
             decisions: Vec::new(),
+            journal: None,
         };
         stage.pairs().try_for_each(|(from, to)| stage.command(Command::Clog { from, to, both: true }))?;
         Ok(stage)

@@ -13,7 +13,7 @@ pub(crate) struct Shape {
     /// Whether the type is large, for distant readers.
     pub(crate) large: bool,
     /// Whether the page is for others, such as the readers of a projector.
-    view: bool,
+    pub(crate) view: bool,
     /// Whether a lesson has room for the ring, the logs and a card beside each other.
     pub(crate) wide: bool,
     /// Whether a lesson has room for the logs below a panel.

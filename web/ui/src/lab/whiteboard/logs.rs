@@ -8,6 +8,7 @@ use raftarium_sim::whiteboard::{Cell, INDEX_MAX};
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::moves;
 use super::shown::Shown;
 use crate::browser::{focus, reveal};
 use crate::picture::logs::{KeyPress, LogTable, Spot};
@@ -63,11 +64,17 @@ pub(super) fn Logs(Props { shown, picture, onspot }: &Props) -> Html {
     };
 
     let has_commands = shown.servers().iter().flat_map(|server| &server.state.log).any(|cell| !cell.command.is_empty());
-    let class = classes!("log-frame", has_commands.then_some("commands"));
+    let class = classes!(
+        "log-frame",
+        has_commands.then_some("commands"),
+        (!shown.editor.board.lines.is_empty()).then_some("has-steps"),
+        shown.is_moving().then_some("is-moving"),
+    );
     let style = format!("--columns:{}", picture.columns.len());
     html! {
         <div {class} {style} ref={frame} role="group" aria-label="Log entries">
             <LogTable picture={Rc::clone(picture)} label="Logs by index" ids={IDS} {onpress} {onkey} />
+            { moves::flights(shown, picture) }
         </div>
     }
 }
@@ -77,13 +84,13 @@ pub(super) fn focus_on(spot: Spot) {
     focus(&spot.id(IDS));
 }
 
-/// Scrolls to the changes of a step, or else to the selected entry. A cell with the focus stays visible.
+/// Scrolls to the marks of a move or the changes of a step, or else to the selected entry. A cell with the focus stays visible.
 #[hook]
 fn use_reveal(shown: &Shown, frame: &NodeRef) {
     let frame = frame.clone();
-    use_effect_with((shown.answer().map(|answer| answer.step), shown.entry()), move |_| {
+    use_effect_with((shown.answer().map(|answer| answer.step), shown.move_position(), shown.entry()), move |_| {
         let Some(frame) = frame.cast::<Element>() else { return };
-        let kinds = [":focus", ".cell.has-changed", ".selected"];
+        let kinds = [":focus", ".compared", ".just-repaired", ".cell.has-changed", ".pin", ".selected"];
         let mut cells = kinds.into_iter().filter_map(|kind| frame.query_selector(kind).ok()?);
         cells.next().inspect(|cell| reveal(&frame, cell));
     });

@@ -10,6 +10,7 @@ mod finding;
 mod help;
 mod logs;
 mod messages;
+mod moves;
 mod picture;
 pub(crate) mod search;
 mod shown;

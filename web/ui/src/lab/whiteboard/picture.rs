@@ -5,6 +5,7 @@ use raftarium_sim::notation::{Button, Deleted, Mark, Picture, Remark, Row};
 use raftarium_sim::whiteboard::{HarmKind, INDEX_MAX, Role, State};
 
 use super::logs::cell_at;
+use super::moves;
 use super::shown::Shown;
 use crate::picture::logs::Spot;
 use crate::widgets::list;
@@ -19,23 +20,34 @@ pub(super) fn picture(shown: &Shown, used: Option<Spot>) -> Picture {
     let last = (longest + u64::from(shown.is_start())).max(shown.first_index());
     let indexes = Vec::from_iter((shown.first_index()..=last).map(LogIndex));
 
+    let states = shown.states();
     let mut rows: Vec<Row> = Vec::new();
     for position in shown.order() {
         let server = &servers[position];
-        let mut row = server.state.to_row(position, &server.name, &indexes);
+        let mut row = states[position].to_row(position, &server.name, &indexes);
         row.begins_group = rows.last().is_some_and(|above| servers[above.number].state.group != server.state.group);
         add_situation(&mut row, shown);
-        if shown.has_answers() {
-            add_answers(&mut row, shown);
+        if !shown.is_moving() {
+            add_results(&mut row, shown);
         }
-        if let Some(before) = shown.before(position) {
-            add_changes(&mut row, before, &server.state);
-        }
-        add_harm(&mut row, shown);
         add_buttons(&mut row, shown, used);
         rows.push(row);
     }
-    Picture::new(&indexes, rows)
+
+    let mut picture = Picture::new(&indexes, rows);
+    moves::mark(&mut picture, shown);
+    picture
+}
+
+/// Adds what holds at the end of the step.
+fn add_results(row: &mut Row, shown: &Shown) {
+    if shown.has_answers() {
+        add_answers(row, shown);
+    }
+    if let Some(before) = shown.before(row.number) {
+        add_changes(row, before, &shown.servers()[row.number].state);
+    }
+    add_harm(row, shown);
 }
 
 /// Tells after the log what sets this server apart.
@@ -53,7 +65,7 @@ fn add_situation(row: &mut Row, shown: &Shown) {
         let names = Vec::from_iter(side.map(|other| other.name.clone()));
         facts.push(if names.is_empty() { "cut off".into() } else { format!("reaches {}", list(&names)) });
     }
-    if let Some(last) = state.log.iter().rfind(|cell| cell.is_in_snapshot) {
+    if let Some(last) = row.cells.iter().rfind(|cell| cell.tile.as_ref().is_some_and(|it| it.has(Mark::InSnapshot))) {
         facts.push(format!("snapshot up to {}", last.index));
     }
     if state.is_stalled {

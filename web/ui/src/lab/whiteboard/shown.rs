@@ -35,7 +35,7 @@ impl Shown {
     }
 
     /// Returns the answer if its servers are on the screen. At the start, the text itself has newer ones.
-    fn played(&self) -> Option<&Answer> {
+    pub(super) fn played(&self) -> Option<&Answer> {
         self.answer().filter(|_| self.is_current || self.editor.draft.step > 0)
     }
 
@@ -116,16 +116,6 @@ impl Shown {
 
     pub(super) fn has_next(&self) -> bool {
         !self.editor.is_at_end()
-    }
-
-    /// Returns the number of moves of the displayed step, at least 1.
-    pub(super) fn move_count(&self) -> usize {
-        1
-    }
-
-    /// Whether a move before the last one of its step is displayed.
-    pub(super) fn is_moving(&self) -> bool {
-        self.editor.move_among(self.move_count()) + 1 < self.move_count()
     }
 
     pub(super) fn fate_of(&self, id: EntryId) -> Option<&EntryAnswer> {

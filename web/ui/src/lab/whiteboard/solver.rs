@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
+use raftarium_sim::whiteboard::moves::Move;
 use raftarium_sim::whiteboard::{Answer, State, Whiteboard, read};
 use serde::{Deserialize, Serialize};
 use yew::prelude::*;
@@ -30,6 +31,7 @@ pub(super) struct Solution {
     pub(super) answer: Answer,
     /// The servers before the step. Empty at the start.
     pub(super) before: Vec<State>,
+    pub(super) moves: Vec<Move>,
     pub(super) variables: Table,
 }
 
@@ -47,11 +49,14 @@ impl Query {
         board.unread.clear();
 
         let whiteboard = Whiteboard::at(board, self.step);
-        Some(Solution {
-            answer: whiteboard.answer(),
-            before: whiteboard.previous_states().unwrap_or_default().into(),
-            variables: table(&whiteboard),
-        })
+        let answer = whiteboard.answer();
+        // The answer for an impossible step is about the moment before it.
+        let before = if answer.step < self.step {
+            answer.servers.iter().map(|server| server.state.clone()).collect()
+        } else {
+            whiteboard.previous_states().unwrap_or_default().into()
+        };
+        Some(Solution { answer, before, moves: whiteboard.moves(), variables: table(&whiteboard) })
     }
 }
 

@@ -4,8 +4,11 @@ use gloo_timers::callback::Timeout;
 use raftarium_sim::whiteboard::{Outcome, StepAnswer};
 use yew::prelude::*;
 
+use super::moves;
 use super::shown::Shown;
 use super::unread::unread;
+use crate::browser::prefers_reduced_motion;
+use crate::browser::shape::shape;
 use crate::picture::steps::{Position, StepBar, StepButton};
 use crate::state::lab::whiteboard::{BoardAction, Extent};
 use crate::state::on;
@@ -48,7 +51,10 @@ fn step_bar(shown: &Shown) -> StepBar {
     let next = shown.has_next().then(|| on(&shown.dispatch, BoardAction::Next));
 
     StepBar {
-        position: Some(Position::new(shown.position(), shown.editor.board.lines.len())),
+        position: Some(Position {
+            note: moves::dots(shown),
+            ..Position::new(shown.position(), shown.editor.board.lines.len())
+        }),
         extras: vec![play_button(shown)],
         next: Some(StepButton::next(next)),
         ..StepBar::new(StepButton::back(back))
@@ -70,7 +76,8 @@ fn play_button(shown: &Shown) -> Html {
 
 fn told(shown: &Shown, step: &StepAnswer) -> Html {
     let sentences = Html::from_iter(step.sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }));
-    let is_impossible = step.outcome == Outcome::Impossible;
+    let is_impossible = step.outcome == Outcome::Impossible && !shown.is_moving();
+    let lead = shown.current_move().map(|current| &current.sentence).filter(|sentence| !sentence.is_empty());
     let line = step.text.replace("->", "→");
     html! {
         <>
@@ -80,11 +87,15 @@ fn told(shown: &Shown, step: &StepAnswer) -> Html {
                     <em dir="auto">{ &step.note }</em>
                 }
             </p>
-            // The verdict above the board already tells the result of this step.
-            if shown.harm().is_some() {
+            if let Some(lead) = lead {
+                <p class="move">{ lead }</p>
+            }
+            // The verdict above the board already tells the result of a harmful step.
+            if shown.is_moving() {
+            } else if shown.harm().is_some() || lead.is_some() && shape().view {
                 <details><summary>{ "What each server does in this step" }</summary>{ sentences }</details>
             } else {
-                { sentences }
+                <div class="sentences">{ sentences }</div>
             }
         </>
     }
@@ -103,19 +114,27 @@ fn use_measure(shown: &Shown) {
     });
 }
 
-/// Goes to the next step when people have had the time to read this one.
+/// Goes to the next move when people have had the time to read this one.
 #[hook]
 fn use_play(shown: &Shown) {
     let length = |step: &StepAnswer| step.sentences.iter().chain([&step.text, &step.note]).map(String::len).sum();
-    let pause = LOOK_MS + CHARACTER_MS * shown.step().map_or(0_usize, length) as u32;
+    let length: usize = match shown.current_move() {
+        Some(current) if !current.sentence.is_empty() => current.sentence.len(),
+        _ => shown.step().map_or(0, length),
+    };
+    let editor = &shown.editor;
+    let (pause, action) = if !shown.has_next() {
+        (0, BoardAction::Pause)
+    } else if editor.plays_by_itself() && prefers_reduced_motion() {
+        (0, BoardAction::GoTo(editor.draft.step))
+    } else {
+        (LOOK_MS + CHARACTER_MS * length as u32, BoardAction::Advance)
+    };
 
     let dispatch = shown.dispatch.clone();
-    let playing = (shown.editor.is_playing && shown.is_current).then(|| (shown.position(), shown.has_next()));
+    let playing = (editor.is_playing && shown.is_current).then(|| (shown.position(), shown.move_position(), action));
     use_effect_with(playing, move |playing| {
-        let timeout = playing.map(|(_, has_next)| {
-            let (pause, action) = if has_next { (pause, BoardAction::Advance) } else { (0, BoardAction::Pause) };
-            Timeout::new(pause, move || dispatch.emit(action.into()))
-        });
+        let timeout = playing.clone().map(|(.., action)| Timeout::new(pause, move || dispatch.emit(action.into())));
         move || drop(timeout)
     });
 }

@@ -58,6 +58,7 @@ pub(super) fn Line(LineProps { row, ids, primer, position, skipped }: &LineProps
             { keyed(cells) }
             { keyed(row.pins.iter().map(|it| pin(*it, row))) }
             // Yew pairs children from the end, so a missing child here would recreate the cells.
+            { row.grants_vote.map(|is_granted| if is_granted { vote("yes") } else { vote("no") }).unwrap_or_default() }
             { row.remark.as_ref().map(remark).unwrap_or_default() }
             { repair::marks(row, primer) }
             { row.data.as_ref().map(flow).unwrap_or_default() }
@@ -186,6 +187,10 @@ fn flow(data: &Data) -> Html {
             <i class={classes!("flow", data.is_fresh().then_some("is-fresh"))} />
         }
     }
+}
+
+fn vote(answer: &'static str) -> Html {
+    html! { <div class={classes!("answer-to-vote", answer)} role="cell">{ answer }</div> }
 }
 
 fn remark(remark: &Remark) -> Html {

@@ -20,6 +20,8 @@ pub(crate) struct Extent {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Walk {
     place: Place,
+    /// The place in the last measured step, which stays on the screen until the next answer arrives.
+    left: Place,
     extent: Option<Extent>,
     /// Whether playing stops at the end of this step.
     plays_one_step: bool,
@@ -40,6 +42,16 @@ impl Default for Place {
     }
 }
 
+impl Place {
+    fn among(self, moves: usize) -> usize {
+        let last = moves.saturating_sub(1);
+        match self {
+            Self::AfterFirst(distance) => distance.min(last),
+            Self::BeforeLast(distance) => last.saturating_sub(distance),
+        }
+    }
+}
+
 impl Editor {
     /// Whether Back has nowhere to go.
     pub(crate) const fn is_at_start(&self) -> bool {
@@ -53,11 +65,12 @@ impl Editor {
 
     /// Returns the position of the displayed move among the `moves` of its step, from 0.
     pub(crate) fn move_among(&self, moves: usize) -> usize {
-        let last = moves.saturating_sub(1);
-        match self.walk.place {
-            Place::AfterFirst(distance) => distance.min(last),
-            Place::BeforeLast(distance) => last.saturating_sub(distance),
-        }
+        self.walk.place.among(moves)
+    }
+
+    /// Like [`move_among`](Self::move_among), for the step that was displayed before this one.
+    pub(crate) fn left_move_among(&self, moves: usize) -> usize {
+        self.walk.left.among(moves)
     }
 
     /// Whether the view has reported the extent of the displayed step.
@@ -82,8 +95,8 @@ impl Editor {
 
     /// Plays the moves of the displayed step from the first one.
     pub(super) fn play_step(&mut self) {
-        self.walk = Walk { place: Place::AfterFirst(0), extent: None, plays_one_step: true };
-        self.is_playing = true;
+        self.enter(self.draft.step, Place::AfterFirst(0));
+        (self.is_playing, self.walk.plays_one_step) = (true, true);
     }
 
     pub(super) const fn play(&mut self) {
@@ -140,7 +153,8 @@ impl Editor {
 
     fn enter(&mut self, step: usize, place: Place) {
         self.draft.step = step;
-        self.walk = Walk { place: if step == 0 { END } else { place }, ..Walk::default() };
+        let left = if self.is_measured() { self.walk.place } else { self.walk.left };
+        self.walk = Walk { place: if step == 0 { END } else { place }, left, ..Walk::default() };
     }
 
     /// Moves a place outside of the step into the next or the previous step.
