@@ -496,3 +496,12 @@ test("an entry that a scenario gives only by its term shows no command", async (
   assert.equal(commandOf({ index: 3, term: 1, op }), "");
   assert.equal(commandOf({ index: 4, term: 1, op }), "entry 3=term 1");
 });
+
+test("an entry of a whiteboard's run shows only the command that its author wrote", async () => {
+  const { commandOf } = await importInstalled("element/words.js");
+  const { Simulation } = await import("raftarium");
+  const sim = Simulation.fromWhiteboard("S1: 1 1(add) 1(x=1) 2 leader\nS2: 1\nS3: 1");
+
+  assert.deepEqual(sim.view().servers[0].log.map(commandOf), ["", "add", "x=1", ""]);
+  sim.free();
+});

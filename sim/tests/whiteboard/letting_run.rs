@@ -86,6 +86,21 @@ fn the_story_begins_after_the_preparation() {
 }
 
 #[test]
+fn a_run_that_gets_its_commands_later_has_the_same_story() {
+    let whole = running(REPAIR);
+    let mut restored = Timeline::new(whole.setup().clone()).expect("a valid setup");
+    let mut followed = story(&restored);
+
+    for timed in whole.commands() {
+        restored.schedule(timed.at, timed.command.clone()).expect("a valid command");
+    }
+    restored.seek(whole.now());
+    followed.follow(&restored);
+
+    assert_eq!(followed.headline(&restored.view()), story(&whole).headline(&whole.view()));
+}
+
+#[test]
 fn a_repair_covers_all_entries_that_the_steps_have_appended() {
     let mut timeline = running("3 servers\nS1 wins\nS1 appends 4 entries\nS1 replicates to S2");
     timeline.advance(Duration::from_millis(150));

@@ -295,8 +295,13 @@ impl Story {
         Reach::new(view, &self.reader.servers)
     }
 
-    /// Returns the records after the bookmark. `None` if the past of `timeline` no longer contains it.
+    /// Returns the records after the bookmark. `None` if the past of `timeline` no longer contains it, or if commands that
+    /// were scheduled since then have turned that past into a preparation.
     fn unread<'a>(&self, timeline: &'a Timeline) -> Option<&'a [Record]> {
+        if self.reader.handover != timeline.handover() {
+            return None;
+        }
+
         let bookmark = self.bookmark.as_ref().filter(|bookmark| bookmark.branch == timeline.branch())?;
         let records = timeline.records();
         let place = usize::try_from(bookmark.record.id.0.checked_sub(records.first()?.id.0)?).ok()?;

@@ -28,7 +28,7 @@ pub(super) struct Reader {
     /// The latest fault, repair or other change from outside.
     pub(super) last_fault: RecordId,
     /// The end of the preparation, if the run has begun on a whiteboard.
-    handover: Option<Instant>,
+    pub(super) handover: Option<Instant>,
 }
 
 impl Default for Reader {

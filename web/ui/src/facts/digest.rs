@@ -72,8 +72,8 @@ impl Digest {
     }
 
     /// Leaves out the commands with which a whiteboard has prepared the run up to `handover`, and their effects.
-    pub(crate) fn after(self, handover: Option<Instant>) -> Self {
-        Self { handover, ..self }
+    pub(crate) const fn begin_at(&mut self, handover: Option<Instant>) {
+        self.handover = handover;
     }
 
     /// Reads a whole trace.
@@ -350,7 +350,8 @@ mod tests {
         timeline.seek(shared.at.expect("a moment"));
         timeline.dispatch(Command::Restart { server: NodeId(3) }).expect("the server exists");
 
-        let mut digest = Digest::of(timeline.setup()).after(timeline.handover());
+        let mut digest = Digest::of(timeline.setup());
+        digest.begin_at(timeline.handover());
         digest.read(timeline.all_records());
 
         assert_eq!(Vec::from_iter(digest.chronicle.notes().iter().map(|note| &*note.words)), ["S3 restarts"]);

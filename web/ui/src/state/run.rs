@@ -138,7 +138,8 @@ impl RunAction {
 impl LiveRun {
     pub(super) fn of(timeline: Timeline) -> Self {
         let setup = timeline.setup().clone();
-        let mut digest = Digest::of(&setup).after(timeline.handover());
+        let mut digest = Digest::of(&setup);
+        digest.begin_at(timeline.handover());
         digest.read(timeline.all_records());
 
         let (view, mut story) = (timeline.view(), Story::default());
@@ -221,7 +222,10 @@ impl LiveRun {
         let records = timeline.all_records();
         let unread = timeline.records_from(RecordId(self.read as u64));
         if Digest::cares(unread) {
-            Rc::make_mut(&mut self.digest).read_next(unread, records);
+            // A restored run begins without commands, and gets them later.
+            let digest = Rc::make_mut(&mut self.digest);
+            digest.begin_at(timeline.handover());
+            digest.read_next(unread, records);
         }
         self.longest_flight = self.longest_flight.max(longest_flight(unread, records));
         self.read = unread.last().map_or(self.read, |last| last.id.0 as usize + 1);
