@@ -75,6 +75,16 @@ fn unread_lines_come_first_and_rule_out_success() {
 }
 
 #[test]
+fn prose_is_shown_as_unused_beside_the_situation_and_is_no_failure() {
+    let text = format!("S5 has just died.\n{LOGS}Who can win?");
+
+    let ended = ask(&text, &[]);
+    assert!(ended.code == Some(0) && ended.stdout.starts_with("With all five servers running"), "{}", ended.text());
+    assert!(ended.stdout.contains("Not used: “S5 has just died.”"), "{}", ended.text());
+    assert_eq!(ask(&text, &["--json"]).objects()[0]["unused"], json!([{ "line": 1, "text": "S5 has just died." }]));
+}
+
+#[test]
 fn the_search_for_harm_has_three_results() {
     for (text, budget, found, code) in [
         ("4 servers\nvotes to win: 2", &["--budget", "1h"], json!(true), 1),

@@ -126,7 +126,14 @@ test("each step shows its fates and votes, until the visitor changes the run", a
 
 test("a question without steps gets its verdict", async () => {
   const page = await open('<raft-cluster whiteboard="on-a-majority"></raft-cluster>');
-  assert.match(await said(page), /\? Entry 2 of term 2 is on a majority, and can still be lost\.$/);
+  assert.match(await said(page), /\? With all five servers running and no leader marked, entry 2 of term 2 is on a majority, and can still be lost\.$/);
+});
+
+test("an introduction is shown, and the verdict states its own situation", async () => {
+  const page = await open('<raft-cluster whiteboard="S1 has just died.\nS1: 1 2\nS2: 1 2\nS3: 1\nWho can win?"></raft-cluster>');
+  assert.match(await said(page), /^S1 has just died\. Who can win\? With all three servers running and connected, S1 and S2 can win/);
+  assert.match(await page.locator(".election").textContent(), /The text around the logs is not used\.$/);
+  assert.equal(await page.locator(".unread").textContent(), "");
 });
 
 test("the meter counts votes and copies towards a changed quorum", async () => {
@@ -192,7 +199,7 @@ test("a figure without steps has a step bar only to undo the visitor's change", 
 
 test("logs that can't arise say why", async () => {
   const page = await open('<raft-cluster whiteboard="impossible"></raft-cluster>');
-  assert.match(await said(page), /These logs can't arise\. \w/);
+  assert.match(await said(page), /These logs can't arise in a cluster of \w+ servers\. \w/);
 });
 
 test("an unusable text shows its problem, and a new text replaces it", async () => {

@@ -89,6 +89,15 @@ test("the verdict of a story is its last result, also if its question mentions a
   assert.equal(verdict, steps[0].sentences.at(-1));
 });
 
+test("prose is unused, and each headline states its situation", () => {
+  const answer = ask("S1: 1 2 leader\nS2: 1 2\nS3: 1\nThe leader crashes. Who can win?");
+
+  assert.deepEqual([answer.unread, answer.unused], [[], [{ line: 4, text: "The leader crashes." }]]);
+  assert.equal(answer.situation, "With all three servers running");
+  assert.ok([answer.verdict, answer.allEntries.canBeLost].every((headline) => headline.startsWith(answer.situation)));
+  assert.deepEqual(answer.election.withoutLeader, { leader: "S1", canWin: ["S2"] });
+});
+
 test("unread lines are listed, and come first in a text", () => {
   const answer = ask(`${LOGS}\nThe network gets slow\nS1 wins`);
 

@@ -116,8 +116,11 @@ pub struct ServerAnswer {
     pub can_win: Option<bool>,
     /// The vote of each server in a new term, including its own.
     pub votes: Vec<Vote>,
-    /// The answer in one sentence.
+    /// The answer with its situation.
     pub headline: String,
+    /// The answer without its situation, for a list below the headline of the election.
+    #[serde(default)]
+    pub chances: String,
     /// The compared numbers.
     pub reason: String,
     /// Further steps that elect it, if necessary after other leaders. Empty if it leads, or if no such steps are known.

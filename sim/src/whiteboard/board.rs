@@ -183,8 +183,6 @@ impl Board {
     pub fn logs_text(&self) -> String {
         let mut text = String::new();
         self.question.iter().for_each(|sentence| _ = writeln!(text, "# {sentence}"));
-        // Below the logs, a line that was not understood could become a step.
-        self.unread_among_logs().for_each(|line| _ = writeln!(text, "{line}"));
         match self.members {
             Members::Fixed => {}
             Members::Changed => text.push_str("members have changed\n"),
@@ -197,8 +195,11 @@ impl Board {
             _ = writeln!(text, "index: {}", Vec::from_iter(indexes).join(" "));
         }
 
-        let rows = self.servers.iter().map(|server| self.row(server));
-        for row in rows.chain(super::changes::lines(self.changes)) {
+        // Above the logs, a line that was not understood could pass for a title, and below them for a step.
+        let mut rows = Vec::from_iter(self.servers.iter().map(|server| self.row(server)));
+        let last_row = rows.pop();
+        rows.extend(self.unread_among_logs().chain(last_row).chain(super::changes::lines(self.changes)));
+        for row in rows {
             _ = writeln!(text, "{row}");
         }
         text

@@ -111,8 +111,8 @@ impl<'a> Futures<'a> {
             };
             if later.is_some() && server.state.role != Role::Down && !server.elected_by.is_empty() {
                 let (votes, all) = (server.now.votes, server.votes.len());
-                let chances = format!("{} can't win yet: it gets {votes} of {all} votes.", server.name);
-                server.headline = electorate.headline(position, &server.now, &chances);
+                server.chances = format!("{} can't win yet: it gets {votes} of {all} votes.", server.name);
+                server.headline = electorate.headline(position, &server.now, &server.chances);
             }
             later.into_iter().for_each(|later| server.reason += &format!(" {later}"));
         }

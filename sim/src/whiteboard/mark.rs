@@ -40,17 +40,17 @@ fn with_status(text: &str, server: usize, status: Status) -> Option<String> {
 
 /// Returns the lines of each text that may give a server the status that it has on `wanted`.
 fn edits(text: &str, wanted: &Board, server: usize) -> Vec<Vec<String>> {
-    let Some(rows) = Rows::find(text) else { return Vec::new() };
     let (name, status) = (&wanted.servers[server].name, wanted.servers[server].status);
 
     // The sentence of an earlier mark gives way, so that the text doesn't grow with each click.
     let mut lines = raw_lines(text);
     let earlier = [Status::Follower, Status::Leader, Status::Down].map(|status| sentence(name, status));
     let mut first_step = wanted.lines.first().map_or(lines.len(), |line| line.number - 1).min(lines.len());
-    if let Some(place) = (rows.end..first_step).find(|place| earlier.contains(&lines[*place])) {
+    if let Some(place) = (0..first_step).rfind(|place| earlier.contains(&lines[*place])) {
         lines.remove(place);
         first_step -= 1;
     }
+    let Some(rows) = Rows::find(&lines.join("\n")) else { return Vec::new() };
     let mut edits = Vec::from([lines.clone()]);
 
     // A further word would spoil the columns of a table.

@@ -138,7 +138,7 @@ impl<'a> Question<'a> {
         self.has(&["which entries", "what entries", "which log entries"])
     }
 
-    /// Returns the server after a verb such as "can", or else the first server. "If S1 crashes, can S2 win?" is about S2.
+    /// Returns the server after a verb such as "can", or else the only server. "If S1 crashes, can S2 win?" is about S2.
     pub(super) fn server(self) -> Option<usize> {
         let names = self.board.names();
         // Other spellings of "(a)" and "Leader" are ordinary words, and "(a) Who wins?" is a part of an exercise.
@@ -147,7 +147,8 @@ impl<'a> Question<'a> {
             (words.starts_with(names.of(server)) && !rest.starts_with(char::is_uppercase)).then_some(position(server))
         };
         let after_verb = |words| exact(after_any(words, &["can", "could", "will", "would"])?);
-        self.tails().find_map(after_verb).or_else(|| self.tails().find_map(exact))
+        let only = self.tails().find_map(exact).filter(|first| self.tails().filter_map(exact).all(|it| it == *first));
+        self.tails().find_map(after_verb).or(only)
     }
 
     fn entry_at_start(self) -> Option<EntryId> {

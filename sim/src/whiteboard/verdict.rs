@@ -90,6 +90,8 @@ impl Whiteboard {
             Some(Subject::AbsentEntry)
         } else if has_story {
             None
+        } else if question.has(&["vote", "votes"]) {
+            Some(question.server().map_or(Subject::Elections, Subject::Candidate))
         } else if question.property().is_none() && question.has(&ORIGIN_WORDS) {
             Some(Subject::Origin)
         } else {
@@ -106,7 +108,7 @@ impl Whiteboard {
 
     /// States the answers to the later parts of an exercise, which the verdict leaves out.
     pub(super) fn further_statements(&self, answer: &Answer) -> Vec<String> {
-        let mut statements = Vec::from([self.statement(self.asked(answer), self.board.asked_property(), answer)]);
+        let mut statements = Vec::new();
         for question in self.board.questions() {
             let Some(subject) = self.subject_of(question, answer) else { continue };
             let statement = self.statement(subject, question.property(), answer);
@@ -114,7 +116,7 @@ impl Whiteboard {
                 statements.push(statement);
             }
         }
-        statements.split_off(1)
+        statements.into_iter().skip(1).collect()
     }
 
     fn statement(&self, subject: Subject, property: Option<Property>, answer: &Answer) -> String {

@@ -101,7 +101,8 @@ fn a_board_of_version_2_without_steps_keeps_its_harm() {
 
 #[test]
 fn a_board_of_version_2_keeps_the_sentences_above_its_logs() {
-    assert_eq!(upgrade_from(2, "S1 is slow.\nS1: 1\nS2: 1"), "# S1 is slow.\nS1: 1\nS2: 1");
+    assert_eq!(upgrade_from(2, "S3 (slow): 1 2\nS1: 1\nS2: 1"), "# S3 (slow): 1 2\nS1: 1\nS2: 1");
+    assert_eq!(whiteboard(&upgrade_from(2, "S1 is slow.\nS1: 1\nS2: 1")).board().question, ["S1 is slow."]);
 }
 
 #[test]

@@ -45,9 +45,13 @@ fn a_copied_answer_is_short_and_begins_with_the_verdict_and_the_majority() {
     for example in EXAMPLES {
         let board = whiteboard(example.text);
         let (answer, markdown) = (board.answer(), board.write(Subject::Asked, Form::Markdown { link: None }));
-        assert!(markdown.starts_with(&format!("### {}\n\n{}", answer.verdict, answer.cluster)), "{markdown}");
+        assert!(markdown.starts_with(&format!("### {}\n\n", answer.verdict)), "{markdown}");
+        let reason = markdown.split("\n\n").nth(1 + usize::from(!answer.unused.is_empty()));
+        assert!(reason.is_some_and(|reason| reason.starts_with(&answer.cluster)), "{markdown}");
 
+        // The author's own words don't count.
         let prose: String = markdown.split("```").step_by(2).collect();
+        let prose = Vec::from_iter(prose.lines().filter(|line| !line.starts_with("Not used: “"))).join(" ");
         let words = prose.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count();
         assert!(words <= 180, "{words} words:\n{markdown}");
     }

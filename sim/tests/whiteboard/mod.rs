@@ -15,6 +15,7 @@ mod proofs;
 mod questions;
 mod reading;
 mod runs;
+mod situations;
 mod starts;
 mod stories;
 mod unread;

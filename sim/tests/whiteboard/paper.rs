@@ -2,7 +2,7 @@
 
 use raftarium_sim::notation::Mark;
 use raftarium_sim::outlook::Fate;
-use raftarium_sim::whiteboard::{Answer, EntryAnswer};
+use raftarium_sim::whiteboard::{Answer, EntryAnswer, Status, mark};
 
 use super::{played, whiteboard};
 
@@ -30,14 +30,17 @@ fn is_known_as_uncommitted(entry: &EntryAnswer) -> bool {
 #[test]
 fn in_figure_6_the_entries_up_to_7_are_committed() {
     let answer = played(&format!("Is entry 7 committed?\n{FIGURE_6}"));
-    assert_eq!(answer.verdict, "Entry 7 of term 3 is committed, and safe.");
+    assert_eq!(
+        answer.verdict,
+        "With all five servers running and S1 leading, entry 7 of term 3 is committed, and safe."
+    );
 
     let committed = Vec::from_iter(answer.entries.iter().filter(|entry| entry.committed).map(|entry| entry.index.0));
     assert_eq!(committed, [1, 2, 3, 4, 5, 6, 7]);
     assert!(is_known_as_uncommitted(entry(&answer, 8, 3)));
 
     let all = played(&format!("{FIGURE_6}\n1. Which entries are committed?\n2. Who has entry 8?"));
-    assert_eq!(all.verdict, "Entries 1 to 7 are committed. No other entry is committed.");
+    assert!(all.verdict.ends_with(", entries 1 to 7 are committed. No other entry is committed."), "{}", all.verdict);
 }
 
 #[test]
@@ -82,7 +85,7 @@ fn in_figure_7_the_extra_entries_are_uncommitted_and_the_logs_cannot_tell_about_
 fn in_figure_8_only_the_ending_e_commits_entry_2() {
     let c = played(&format!("Is entry 2 of term 2 committed?\n{FIGURE_8_C}"));
     assert!(is_known_as_uncommitted(entry(&c, 2, 2)) && entry(&c, 2, 2).fate == Fate::Open);
-    assert!(c.verdict.starts_with("Entry 2 of term 2 is not committed"), "{}", c.verdict);
+    assert!(c.verdict.contains("entry 2 of term 2 is not committed"), "{}", c.verdict);
 
     let e = played(FIGURE_8_E);
     assert!([(1, 1), (2, 2), (3, 4)].into_iter().all(|(index, term)| entry(&e, index, term).committed));
@@ -126,5 +129,41 @@ fn a_deposed_leader_does_not_hide_the_commit_of_its_successor() {
 fn stated_terms_tell_as_much_as_a_stated_leader() {
     let logs = "S1: 1 2 4 term 4\nS2: 1 2 4 term 4\nS3: 1 2 4 term 4\nS4: 1 term 4\nS5: 1 3 term 4";
     let answer = played(&format!("What is the commitIndex?\n{logs}"));
-    assert!(answer.verdict.starts_with("Entries 1 to 3 are committed."), "{}", answer.verdict);
+    assert!(answer.verdict.contains("entries 1 to 3 are committed."), "{}", answer.verdict);
+}
+
+#[test]
+fn with_an_introduction_each_figure_needs_at_most_one_click() {
+    let after_click = |introduction: &str, logs: &str, question: &str, status| {
+        let text = format!("{introduction}\n{}\n{question}", logs.replace(" (leader)", "").replace(" leader\n", "\n"));
+        played(&mark(&text, 0, status).expect("a text"))
+    };
+
+    let six =
+        after_click("Here, S1 is the leader in term 3.", FIGURE_6, "Which entries are committed?", Status::Leader);
+    assert!(six.verdict.ends_with("entries 1 to 7 are committed. No other entry is committed."), "{}", six.verdict);
+
+    let seven = after_click("The leader of term 8 has just failed.", FIGURE_7, "Who can win?", Status::Down);
+    assert_eq!(seven.can_win_now, ["(a)", "(c)", "(d)"]);
+
+    let (introduction, question) = ("S5 crashes; S1 restarts, and is elected in term 4.", "Is entry 2 committed?");
+    let c = after_click(introduction, FIGURE_8_C, question, Status::Leader);
+    assert!(c.verdict.ends_with("is not committed: it is on a majority, and can still be lost."), "{}", c.verdict);
+    let e = after_click(introduction, FIGURE_8_E, question, Status::Leader);
+    assert!(e.verdict.ends_with("entry 2 of term 2 is committed, and safe."), "{}", e.verdict);
+}
+
+#[test]
+fn an_entry_that_was_never_on_a_majority_is_not_committed() {
+    for logs in ["S1: 1 2\nS2: 1 2\nS3: 1\nS4: 1", "S1: 1 2\nS2: 1", "S1: 1 2\nS2: 1\nS3: 1\nS4: 1\nS5: unknown"] {
+        let answer = played(logs);
+        assert!(is_known_as_uncommitted(entry(&answer, 2, 2)) && entry(&answer, 1, 1).may_be_committed, "{logs}");
+    }
+}
+
+#[test]
+fn the_board_asks_only_for_a_leader_that_is_not_stated() {
+    let asks_for_leader = |logs: &str| entry(&played(logs), 1, 1).commitment.contains("state the leader");
+    assert!(asks_for_leader(&FIGURE_8_C.replace(" leader", "")));
+    assert!(!asks_for_leader(FIGURE_8_C) && !asks_for_leader(FIGURE_7));
 }

@@ -7,7 +7,7 @@ use super::whiteboard;
 #[test]
 fn the_copied_text_has_the_answer_and_its_reason() {
     let questions: [(&str, &[&str]); 13] = [
-        ("can-this-happen", &["These logs can arise.", "S3 learns of term 4", "entry 12 of term 5"]),
+        ("can-this-happen", &["These logs can arise in", "S3 learns of term 4", "entry 12 of term 5"]),
         ("late-append", &["the log keeps entry 3: only a conflict deletes entries"]),
         ("high-term", &["S1 learns of term 9, and steps down as the leader of term 1", "S3 appends entries 2 and 3"]),
         ("figure-8", &["but S1 doesn't commit it", "not from its own term 4", "They were never committed"]),
@@ -39,7 +39,7 @@ fn the_copied_text_has_the_answer_and_its_reason() {
             "snapshot",
             &["replaces its log with the leader’s snapshot", "No server has entries 3 and 4 of term 1 any more"],
         ),
-        ("impossible", &["These logs can't arise.", "That leaves 1 of the 2 votes"]),
+        ("impossible", &["These logs can't arise in", "That leaves 1 of the 2 votes"]),
     ];
     for (name, phrases) in questions {
         let example = EXAMPLES.iter().find(|example| example.name == name).expect("an example");

@@ -18,9 +18,6 @@ const LAYOUTS: [&str; 8] = [
     "5 servers\nS1: 1 2\nS2: 1\nvotes to win: 2\nS1 wins with S5",
 ];
 
-/// Forms of sentences that say nothing about the cluster. They can be an introduction or an instruction.
-const ASIDES: [&str; 2] = ["~ ~ ~ ~ ~ ~ ~ ~ ~.", "~:"];
-
 /// Forms of unknown lines. `@` is the name of a server, `~` a word without a meaning, and `%` a number.
 const FORMS: &str = "~
 ~ ~ ~ % ~ ~ ~ ~ ~.
@@ -121,13 +118,22 @@ fn line_of_form(form: &str, random: &mut Random, board: &Board) -> String {
     line
 }
 
-/// Checks a text that differs from the board `before` by an unknown `line`.
+/// Checks a text that differs from the board `before` by an unknown `line`, which must be unread or unused.
 fn check_unknown_line(before: &Board, text: &str, line: usize, case: &str) {
     let read = |text: &str| read(text).unwrap_or_else(|error| panic!("{case}\n{error}"));
     let after = read(text);
-    assert_eq!(unread_lines(&after), [line], "{case}");
     assert_eq!((&after.servers, after.changes), (&before.servers, before.changes), "{case}");
     assert_eq!(steps(&after), steps(before), "{case}");
+
+    if after.unread.is_empty() {
+        let words = text.lines().nth(line - 1).expect("the line");
+        assert!(after.has_prose() && after.to_string().contains(words), "{case}");
+
+        let mut steps = after.lines.iter().filter(|step| !step.text.is_empty()).map(|step| step.number);
+        assert!(steps.clone().all(|step| step < line) || steps.all(|step| step > line), "{case}");
+        return;
+    }
+    assert_eq!(unread_lines(&after), [line], "{case}");
 
     // The line stays unread when the page rewrites the text, and each of the two edits resolves it.
     let unread = &after.unread[0];
@@ -138,7 +144,7 @@ fn check_unknown_line(before: &Board, text: &str, line: usize, case: &str) {
     }
 }
 
-fn an_unknown_line_is_reported_wherever_it_stands_and_changes_nothing_else(part: Part) {
+fn an_unknown_line_is_listed_wherever_it_stands_and_changes_nothing_else(part: Part) {
     let texts = Vec::from_iter(EXAMPLES.iter().map(|example| example.text).chain(LAYOUTS));
     for seed in part.seeds(0..2_000, 60) {
         let random = &mut Random::new(seed);
@@ -155,7 +161,7 @@ fn an_unknown_line_is_reported_wherever_it_stands_and_changes_nothing_else(part:
         }
     }
 }
-test_in_two_parts!(an_unknown_line_is_reported_wherever_it_stands_and_changes_nothing_else);
+test_in_two_parts!(an_unknown_line_is_listed_wherever_it_stands_and_changes_nothing_else);
 
 #[test]
 fn a_short_question_is_no_part_of_the_name_after_it() {
@@ -179,26 +185,6 @@ fn a_row_with_a_question_mark_is_reported_or_refused_but_is_no_question() {
 }
 
 #[test]
-fn an_aside_is_reported_or_kept_as_a_note_and_changes_nothing_else() {
-    let random = &mut Random::new(0);
-    for original in EXAMPLES.iter().map(|example| example.text).chain(LAYOUTS) {
-        let before = board(original);
-        for (form, place) in
-            ASIDES.into_iter().flat_map(|form| (0..=original.lines().count()).map(move |place| (form, place)))
-        {
-            let aside = line_of_form(form, random, &before);
-            let mut lines = Vec::from_iter(original.lines());
-            lines.insert(place, &aside);
-
-            let after = board(&lines.join("\n"));
-            let is_kept = after.question.contains(&aside) || after.lines.iter().any(|line| line.note == aside);
-            assert_eq!(unread_lines(&after), if is_kept { vec![] } else { vec![place + 1] }, "{lines:?}");
-            assert_eq!((&after.servers, steps(&after)), (&before.servers, steps(&before)), "{lines:?}");
-        }
-    }
-}
-
-#[test]
 fn the_introduction_and_the_instructions_of_an_exercise_hide_no_answer() {
     let logs = "S1: 1 2\nS2: 1 2\nS3: 1";
     for (above, below) in [
@@ -210,24 +196,29 @@ fn the_introduction_and_the_instructions_of_an_exercise_hide_no_answer() {
     ] {
         let answer = Whiteboard::new(board(&format!("{above}\n{logs}\n{below}"))).answer();
         assert_eq!(answer.unread, [], "{above}");
-        assert!(answer.verdict.starts_with("Entry 2 of term 2 is safe"), "{}", answer.verdict);
+        assert!(answer.verdict.contains(", entry 2 of term 2 is safe"), "{}", answer.verdict);
         assert!(above.lines().all(|line| answer.question.contains(&line.to_owned())), "{:?}", answer.question);
-    }
-
-    for line in [
-        "A cluster has five servers.",
-        "The leader has crashed.",
-        "S3 is slow.",
-        "Carol",
-        "S3 crashes. Who wins? Explain.",
-    ] {
-        assert_eq!(unread_lines(&board(&format!("{line}\n{logs}"))), [1], "{line}");
     }
 }
 
 #[test]
+fn a_line_that_might_be_a_row_or_a_step_is_no_prose() {
+    for line in ["S4 (slow): 1 3", "S4 has the log 1 1 2.", "It holds [1, 2] by now.", "S1 crahses", "S1 crahses."] {
+        assert_eq!(unread_lines(&board(&format!("{line}\n\n{LOGS}"))), [1], "{line}");
+        assert_eq!(unread_lines(&board(&format!("{LOGS}\n{line}"))), [5], "{line}");
+    }
+    for line in ["The leader crashes", "kill S1", "S9 crashes"] {
+        assert_eq!(unread_lines(&board(&format!("{LOGS}{line}"))), [4], "{line}");
+    }
+    for line in ["leader gone", "S2 wins with S9.", "Step 2: S2 wins.", "S2 is down.", "Time passes.\nS2 wins"] {
+        assert_eq!(unread_lines(&board(&format!("{LOGS}S1 crashes\n{line}"))), [5], "{line}");
+    }
+    assert_eq!(unread_lines(&board("Alice: 1\nBob: 1\n\nCarol")), [4]);
+}
+
+#[test]
 fn logs_in_the_comment_of_a_program_are_read() {
-    let text = "\t// For example:\n\t// S1: 1 2\n\t// S2: 1\n\t// and so S1 must go back";
+    let text = "\t// For example:\n\t// S1: 1 2\n\t// S2: 1\n\t// S1 must go back";
     let commented = board(text);
     assert_eq!((&commented.servers, unread_lines(&commented)), (&board("S1: 1 2\nS2: 1").servers, vec![4]));
     assert_eq!(board(&commented.unread[0].make_note(text)).unread, []);
@@ -268,8 +259,8 @@ fn only_a_close_spelling_is_suggested() {
 fn beside_an_unread_line_no_entry_is_safe_and_the_verdict_names_the_line() {
     let texts = [
         "Can entry 2 of term 2 be lost?\nS1 (slow): 1 3\nS2: 1 2\nS3: 1 2".to_owned(),
-        format!("Is x=1 committed?\nS1 is partitioned from the other two.\n{LOGS}S1 appends x=1\nS1 replicates to all"),
-        "What happens?\nFive servers\nS1 wins\nS1 appends x=1\nS1 replicates to S2".to_owned(),
+        format!("Is x=1 committed?\npartition S1\n{LOGS}S1 appends x=1\nS1 replicates to all"),
+        "What happens?\nS1 jumps\nS1 wins\nS1 appends x=1\nS1 replicates to S2".to_owned(),
     ];
     for text in texts {
         let answer = Whiteboard::new(board(&text)).answer();

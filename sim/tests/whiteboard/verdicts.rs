@@ -32,50 +32,43 @@ fn a_read_states_no_value_past_a_command_that_is_not_understood() {
 }
 
 #[test]
-fn a_state_in_parentheses_is_read_or_reported() {
+fn a_state_in_parentheses_is_read_or_contradicted_by_the_headline() {
     for state in ["partitioned", "cut off from S3", "slow"] {
-        let said = verdict(&format!("Who can win?;S1: 1 1 (dead);S2: 1 ({state});S3: 1"));
-        assert!(said.starts_with(&format!("S2 and S3 can win now. “{state}” is read as a command")), "{said}");
+        let said = verdict(&format!("S1: 1 1 (dead);S2: 1 ({state});S3: 1"));
+        assert!(said.starts_with("With S1 crashed and the others connected, S2 and S3 can win now."), "{said}");
     }
-    assert_eq!(verdict("Who can win?;S1: 1 (add);S2: 1 (add)"), "Each server can win.");
 }
 
 #[test]
-fn conditions_in_the_question_are_said_not_to_count() {
-    const WARNING: &str = "not conditions in the question";
-    for (question, is_in_verdict) in [
-        ("Can S3 win if S1 and S2 are down?", true),
-        ("Can S3 win with S1 gone?", true),
-        ("We unplugged S1 and S2. Can S3 win?", true),
-        ("Can S3 win in a blackout?", false),
-    ] {
-        let board = format!("{question};S1: 1;S2: 1;S3: 1");
-        assert_eq!(verdict(&board).contains(WARNING), is_in_verdict, "{question}");
-        assert_eq!(copied(&board).matches(WARNING).count(), 1, "{question}");
+fn a_condition_in_the_question_changes_no_answer() {
+    for question in ["Can S3 win if S1 and S2 are down?", "If S1 is gone, can S3 win?", "We unplugged S1. Can S3 win?"]
+    {
+        let said = verdict(&format!("{question};S1: 1;S2: 1;S3: 1"));
+        assert_eq!(said, "With all three servers running and connected, S3 can win: it gets 3 of 3 votes.");
     }
 }
 
 #[test]
 fn a_verdict_names_the_logs_that_it_assumes() {
     let text = copied("Can entry 2 be lost?;S1: 1 2;S2: unknown;S3: unknown");
-    assert!(text.starts_with("Entry 2 of term 2 can be lost if the unknown logs are empty."), "{text}");
+    assert!(text.contains(", entry 2 of term 2 can be lost if the unknown logs are empty."), "{text}");
     assert!(!text.contains("not committed"), "{text}");
 
     let said = verdict("Who can win?;5 servers;S1: 1;S2: 1;S3: 1");
-    assert!(said.starts_with("S1, S2 and S3 can win. This assumes an empty log for S4 and S5"), "{said}");
+    assert!(said.contains(", S1, S2 and S3 can win. This assumes an empty log for S4 and S5"), "{said}");
 }
 
 #[test]
 fn a_question_about_one_entry_gets_no_verdict_about_another() {
-    for (question, start) in [
-        ("Is x=1 committed?", "Entry 1 of term 1 is committed"),
-        ("Can we commit x = 2?", "Entry 2 of term 1 is not committed"),
+    for (question, words) in [
+        ("Is x=1 committed?", "entry 1 of term 1 is committed"),
+        ("Can we commit x = 2?", "entry 2 of term 1 is not committed"),
         ("Is x=12 committed?", "No log shows an entry with “x=12”."),
         ("Is entry 7 safe?", "No log shows entry 7."),
         ("Is entry 2 of term 3 safe?", "No log shows entry 2 of term 3."),
     ] {
         let said = verdict(&format!("{question};{COMMITTED};S1 appends x=2"));
-        assert!(said.starts_with(start), "{question} {said}");
+        assert!(said.contains(words), "{question} {said}");
     }
     assert_eq!(verdict("Is entry 7 safe?;S1: 1 1;S2: 1;S3: 1"), "No log shows entry 7.");
 }

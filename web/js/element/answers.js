@@ -18,7 +18,9 @@ export function drawAnswers(table, answer) {
   const counted = answer.servers.filter(({ now }) => now.canWin !== null);
   const votes = counted.map(({ name, now }) => `${name} gets ${now.votes}`).join(", ");
   const tally = counted[0] ? `Votes: ${votes}. A winner needs ${counted[0].now.needed}.` : "";
-  const details = make("small", {}, `${answer.cluster} ${tally}`);
+  // The first beat shows the unused text itself.
+  const unused = answer.unused.length > 0 ? " The text around the logs is not used." : "";
+  const details = make("small", {}, `${answer.cluster} ${tally}${unused}`);
   table.append(make("p", { class: "election" }, answer.election.headline, details));
 }
 

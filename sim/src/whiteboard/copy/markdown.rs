@@ -82,7 +82,7 @@ impl Whiteboard {
 
         page.heading("Who can win?");
         page.sentences(&[&answer.election.headline, &answer.election.reason]);
-        answer.servers.iter().for_each(|server| page.item("-", &server.headline, &server.reason));
+        answer.servers.iter().for_each(|server| page.item("-", &server.chances, &server.reason));
         page.end_list();
         page.entries_with_reasons(&answer.entries);
 
@@ -219,7 +219,7 @@ impl Page<'_> {
             if !others.is_empty() {
                 text = format!("{text} The same holds for {}.", list(&others));
             }
-            self.item("-", &group[0].headline, &text);
+            self.item("-", &group[0].chances, &text);
         }
     }
 

@@ -144,13 +144,15 @@ impl<'a> Electorate<'a> {
         let votes = Vec::from_iter(self.positions().map(|voter| self.vote(server, voter)));
         let granted = self.positions().filter(|&voter| self.is_member(voter) && votes[voter].granted).count();
         let can_win = self.is_enough(if self.is_member(server) { granted } else { 0 });
+        let chances = self.chances(server, &now, can_win);
 
         ServerAnswer {
             name: self.name(server).into(),
             state,
             can_win,
             votes,
-            headline: self.headline(server, &now, &self.chances(server, &now, can_win)),
+            headline: self.headline(server, &now, &chances),
+            chances,
             reason: self.reason(server, &now, can_win),
             elected_by: Vec::new(),
             now,

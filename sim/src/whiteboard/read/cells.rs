@@ -123,6 +123,8 @@ fn read_list(text: &str, lone_pair: LonePair, depth: usize) -> Result<Vec<Cell>,
             && let Ok(nested) = read_list(&contents.replace('|', " "), lone_pair, depth + 1)
         {
             cells.extend(nested);
+        } else if is_whole_log && let Some(cell) = lone_entry(contents) {
+            cells.push(cell);
         } else if inner.is_none() && !is_command(word) {
             return Err(word.clone());
         } else if commands_come_first && waiting_command.is_none() {
@@ -135,6 +137,12 @@ fn read_list(text: &str, lone_pair: LonePair, depth: usize) -> Result<Vec<Cell>,
         }
     }
     waiting_command.map_or(Ok(cells), Err)
+}
+
+/// Reads the contents of `[1:set x=1]`, which are no list because the command has a space.
+fn lone_entry(text: &str) -> Option<Cell> {
+    let (term, command) = text.split_once(':')?;
+    if is_number(term) && !command.contains([':', ',']) { Cell::read(text) } else { None }
 }
 
 /// Splits a list into words. `term 1` and `x = 1` stay together, and `(1,1)(2,1)` comes apart.

@@ -16,7 +16,7 @@ use super::servers::Written;
 use super::tables::{self, Source};
 use super::unread::Doubt;
 use super::words::BARS;
-use super::{ReadError, arrays, brackets, csv, several};
+use super::{ReadError, arrays, brackets, csv, prose, several};
 
 /// The logs of a text.
 #[derive(Debug, Default)]
@@ -37,12 +37,17 @@ pub(super) struct Indexes {
     pub(super) first: u64,
 }
 
-/// Returns the lines that no pass has claimed, as they are.
+/// Returns the lines that no pass has claimed. The end of a broken sentence counts as a blank line.
 pub(super) fn open_lines(lines: &[Plain]) -> Vec<Source> {
     let mut open = Vec::new();
     for (place, line) in lines.iter().enumerate() {
         if line.kind == LineKind::Open {
-            open.push(Source { place, words: line.words.clone(), is_certain: false });
+            let is_prose = place > 0 && prose::ends_wrapped_sentence(&lines[place - 1].words, &line.words);
+            open.push(Source {
+                place,
+                words: if is_prose { String::new() } else { line.words.clone() },
+                is_certain: false,
+            });
         }
     }
     open
@@ -189,7 +194,11 @@ impl Layout {
         match first_of_consecutive(&row.cells) {
             // "entry 2" begins a sentence.
             Some(_) if row.cells.len() == 1 && !row.is_marked => Ok(false),
-            Some(first) => self.add_indexes(Indexes { line, first }, &row.cells),
+            Some(first) => {
+                // In `server,,2,3`, the empty cell is the column of index 1.
+                let empty = row.cells.iter().take_while(|cell| cell.numbers == Numbers::Gap).count() as u64;
+                self.add_indexes(Indexes { line, first: if first > empty { first - empty } else { first } }, &row.cells)
+            }
             None if row.is_marked && row.cells.len() > 1 => {
                 Err(ReadError::at(line, "These indexes don't count up by one.".into()))
             }

@@ -8,9 +8,9 @@ use alloc::vec::Vec;
 use super::cells::{self, LonePair};
 use super::clean::{LineKind, Plain, ascii};
 use super::head::is_id;
-use super::steps::{self, StepError};
+use super::row::{self, Habits, Row};
 use super::words::{is_digit, is_number};
-use super::{nearest, row};
+use super::{nearest, steps};
 use crate::whiteboard::names::Names;
 
 /// The shortest line that a PDF has broken because it was full, in bytes. Steps and titles are usually shorter.
@@ -51,14 +51,21 @@ pub(super) fn is_prose(line: &Plain, next: Option<&Plain>, zone: Zone, names: &N
     }
 
     let is_sentence = ends_sentence(words) || is_wrapped(line, next, names);
-    let has_part_of_step = steps::has_verb(words) || !names.mentioned(words).is_empty();
+    let has_name = !names.mentioned(words).is_empty();
+    let is_terse = words.split(' ').count() <= 2 && (has_name || words.ends_with(is_digit));
     match zone {
         Zone::AboveLogs => true,
         Zone::AmongLogs => is_sentence,
-        Zone::BelowLogs => is_sentence || !has_part_of_step,
+        Zone::BelowLogs => is_sentence || !(is_terse || steps::has_verb(words) || names.take(words).is_some()),
         Zone::BesideSteps => is_sentence && !words.split(':').any(|clause| begins_like_step(clause.trim(), names)),
-        Zone::BetweenSteps => is_sentence && !has_part_of_step,
+        Zone::BetweenSteps => is_sentence && !has_name && !steps::has_verb(words),
     }
+}
+
+/// Whether a line above the logs is a title such as "Exercise 4", although it could be a server with one entry.
+pub(super) fn is_numbered_title(line: &Plain) -> bool {
+    let has_one_entry = |row: Row| !row.is_marked && row.cells.len() == 1;
+    line.words.starts_with(char::is_uppercase) && Row::read(&line.words, Habits::default()).is_some_and(has_one_entry)
 }
 
 /// Whether the sentence of a line goes on in the next line, as in a text from a PDF.
@@ -67,6 +74,12 @@ pub(super) fn is_wrapped(line: &Plain, next: Option<&Plain>, names: &Names) -> b
     let words = &line.words;
     let is_broken = words.len() >= FULL_LINE_MIN || words.ends_with(',') || next.words.starts_with(char::is_lowercase);
     is_broken && !ends_sentence(words) && line.note.is_empty() && !steps::is_step(&next.words, names)
+}
+
+/// Whether a line such as "3." only ends the sentence of the line `above`, although it has the form of a row.
+pub(super) fn ends_wrapped_sentence(above: &str, line: &str) -> bool {
+    let is_broken = above.len() >= FULL_LINE_MIN && !ends_sentence(above) && !may_be_row(above);
+    is_broken && ends_sentence(line) && !line.contains([':', '=', '[', '|']) && !may_be_row(line)
 }
 
 /// Divides a text into its sentences. The full stops of "1. Who wins?", "Fig. 7" and "e.g. this" end none.
@@ -102,11 +115,12 @@ fn ends_sentence(words: &str) -> bool {
 /// Whether a text has entries after a name, as `S1 (slow): 1 3` has, or a list of numbers, as in "S4 has [1, 2] now."
 fn may_be_row(text: &str) -> bool {
     let has_cells = |log: &str| cells::read(log, LonePair::TwoTerms).is_ok_and(|cells| !cells.is_empty());
-    let begins_with_cell = |log: &str| log.starts_with('[') || has_cells(log.split(' ').next().unwrap_or_default());
 
-    // "Question 1: 5 servers have these logs." is a sentence.
-    let log = text.trim_start_matches('|').split_once([':', '|', '\t']).map_or("", |(_, log)| log.trim());
-    let follows_name = begins_with_cell(log) && (!ends_sentence(log) || has_cells(log));
+    // `S4: 1 ? 3` is a damaged row, but "Total: 15 points" is none.
+    let (name, log) = text.trim_start_matches('|').split_once([':', '|', '\t']).unwrap_or_default();
+    let is_damaged = name.split_whitespace().next().is_some_and(is_id) && log.trim().starts_with(is_digit);
+    let is_assigned = text.split_once('=').is_some_and(|(name, log)| !name.trim().contains(' ') && has_cells(log));
+    let follows_name = has_cells(log) || is_assigned || is_damaged && !ends_sentence(log);
 
     let ends_with_numbers = |part: &str| {
         let words = part.trim_end_matches('.').rsplit([' ', ',', '[']).filter(|word| !word.is_empty());
@@ -117,6 +131,8 @@ fn may_be_row(text: &str) -> bool {
 
 /// Whether a text has the subject and the verb of a step, as "S9 crashes" and "S1 wins easily." have.
 fn begins_like_step(text: &str, names: &Names) -> bool {
-    let has_subject = !matches!(steps::read(text, &mut names.clone()), Err(StepError::NoSubject));
-    steps::has_verb(text) && (has_subject || text.split(' ').next().is_some_and(is_id))
+    let text = steps::without_then(text);
+    let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
+    let after_subject = names.take(text).map(|(_, rest)| rest).or(is_id(first).then_some(rest));
+    after_subject.is_some_and(steps::begins_with_verb) || steps::has_verb(first)
 }

@@ -58,6 +58,8 @@ impl Settings {
                 self.changes = changes;
                 return LineKind::Change;
             }
+            // No rule has a comma, unlike "Without looking at the paper, tell who wins."
+            Some(Err(_)) if line.words.contains(", ") && line.words.ends_with('.') => return LineKind::Open,
             Some(Err(reason)) => reason,
             None if nearest::change(&line.words).is_some() => "This is almost a change of a rule.".into(),
             None => return LineKind::Open,

@@ -93,7 +93,7 @@ pub(super) fn keywords() -> impl Iterator<Item = &'static str> {
     phrases.flat_map(|phrase| phrase.split(' '))
 }
 
-fn begins_with_verb(text: &str) -> bool {
+pub(super) fn begins_with_verb(text: &str) -> bool {
     after_any(text, &WINS).is_some()
         || after_any(text, &OTHER_VERBS).is_some()
         || DEEDS.iter().any(|(_, words)| after_any(text, words).is_some())

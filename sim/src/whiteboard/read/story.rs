@@ -36,6 +36,8 @@ pub(super) struct Story {
     pub(super) names: Names,
     /// The first lines of a sentence that goes on.
     wrapped: Option<Unused>,
+    /// The number of the line in which a sentence below the logs goes on. That line needs no form of its own.
+    continued: usize,
     has_steps: bool,
     /// Whether the lines so far end with a question or its instructions.
     is_asking: bool,
@@ -68,6 +70,9 @@ impl Story {
         match &line.kind {
             LineKind::Members | LineKind::Size | LineKind::Change | LineKind::Log => {}
             LineKind::SentenceWithLogs => self.question.push(line.written.clone()),
+            LineKind::Doubtful(_) if zone == Zone::AboveLogs && prose::is_numbered_title(line) => {
+                self.add_text(line.number, line.written.clone());
+            }
             LineKind::Doubtful(doubt) => self.report(line, doubt.clone()),
             LineKind::Open if line.written.is_empty() || add_facts(&line.words, &self.names, servers) => {}
             LineKind::Open if is_heading(line) || is_one_of(&line.words, "logs,logs:") => {}
@@ -110,9 +115,13 @@ impl Story {
 
         // Between steps, only the instructions after a question are prose.
         let is_question = prose::is_question(line, &self.names);
+        let judged_as = if self.continued == line.number { Zone::AboveLogs } else { zone };
         let is_prose = (zone != Zone::BetweenSteps || self.is_asking)
             && !self.is_late_fact(&line.words)
-            && prose::is_prose(line, next, zone, &self.names);
+            && prose::is_prose(line, next, judged_as, &self.names);
+        if is_prose && prose::is_wrapped(line, next, &self.names) {
+            self.continued = line.number + 1;
+        }
         self.is_asking = is_question || self.is_asking && is_prose;
 
         if !is_question && !is_prose {
