@@ -5,7 +5,7 @@ use std::fmt::Write;
 use raftarium_kit::Random;
 use raftarium_sim::story::repair::Found;
 use raftarium_sim::whiteboard::moves::Move;
-use raftarium_sim::whiteboard::{EXAMPLES, Outcome, State, Whiteboard, read};
+use raftarium_sim::whiteboard::{EXAMPLES, Outcome, Role, State, Whiteboard, read};
 
 use super::{Terms, logs, random_logs, text, whiteboard};
 
@@ -136,4 +136,55 @@ fn only_the_end_of_a_step_lacks_a_sentence() {
         }
     }
     assert!(count > 50, "{count} moves");
+}
+
+#[test]
+fn the_moves_of_any_step_lead_to_its_logs() {
+    const RULES: [&str; 5] =
+        ["", "", "without the consistency check", "without keeping matching entries", "voters compare: length"];
+    const STEPS: [&str; 16] = [
+        "A wins",
+        "A wins",
+        "L appends x=1",
+        "L appends 2 entries",
+        "L proposes y=1",
+        "L replicates to A",
+        "L replicates to A with pipelining",
+        "L replicates to all",
+        "L replicates to all up to 2",
+        "L takes a snapshot",
+        "L adds S4",
+        "A times out",
+        "A stops saving",
+        "A loses its disk",
+        "deliver all",
+        "deliver L -> A",
+    ];
+
+    let mut deletions = 0;
+    for seed in 0..60 {
+        let mut random = Random::new(seed);
+        let mut board = format!("{}{}\n", text(&random_logs(&mut random, 3, 4, 6), ""), random.choose(&RULES));
+        let mut leader = "S1".to_owned();
+        for _ in 0..16 {
+            let anyone = format!("S{}", 1 + random.index(3));
+            let longer = format!("{board}{}\n", random.choose(&STEPS).replace('L', &leader).replace('A', &anyone));
+            let played = whiteboard(&longer);
+            let (moves, answer) = (played.moves(), played.answer());
+            if answer.steps.last().is_none_or(|step| step.outcome != Outcome::Played) {
+                continue;
+            }
+
+            if moves.len() > 1 {
+                let states = Move::states(played.previous_states().expect("a step"), &moves);
+                assert_eq!(Vec::from_iter(states.iter().map(terms)), logs(&answer), "{longer}");
+            }
+            deletions += moves.iter().flat_map(|shown| &shown.marks).filter(|it| it.deleted_from.is_some()).count();
+            if let Some(server) = answer.servers.iter().find(|server| server.state.role == Role::Leader) {
+                leader.clone_from(&server.name);
+            }
+            board = longer;
+        }
+    }
+    assert!(deletions > 10, "{deletions} deletions");
 }

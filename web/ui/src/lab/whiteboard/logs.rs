@@ -68,9 +68,10 @@ pub(super) fn Logs(Props { shown, picture, onspot }: &Props) -> Html {
         "log-frame",
         has_commands.then_some("commands"),
         (!shown.editor.board.lines.is_empty()).then_some("has-steps"),
+        shown.current_move().map(|_| "has-moves"),
         shown.is_moving().then_some("is-moving"),
     );
-    let style = format!("--columns:{}", picture.columns.len());
+    let style = format!("--columns:{};--skipped:{}", picture.columns.len(), shown.first_index() - 1);
     html! {
         <div {class} {style} ref={frame} role="group" aria-label="Log entries">
             <LogTable picture={Rc::clone(picture)} label="Logs by index" ids={IDS} {onpress} {onkey} />
@@ -84,13 +85,14 @@ pub(super) fn focus_on(spot: Spot) {
     focus(&spot.id(IDS));
 }
 
-/// Scrolls to the marks of a move or the changes of a step, or else to the selected entry. A cell with the focus stays visible.
+/// Scrolls to the marks of a move or a step, or else to the selected entry. A cell with the focus stays visible.
 #[hook]
 fn use_reveal(shown: &Shown, frame: &NodeRef) {
     let frame = frame.clone();
     use_effect_with((shown.answer().map(|answer| answer.step), shown.move_position(), shown.entry()), move |_| {
         let Some(frame) = frame.cast::<Element>() else { return };
-        let kinds = [":focus", ".compared", ".just-repaired", ".cell.has-changed", ".pin", ".selected"];
+        let kinds =
+            [":focus", ".repaired .compared", ".compared", ".just-repaired", ".cell.has-changed", ".pin", ".selected"];
         let mut cells = kinds.into_iter().filter_map(|kind| frame.query_selector(kind).ok()?);
         cells.next().inspect(|cell| reveal(&frame, cell));
     });

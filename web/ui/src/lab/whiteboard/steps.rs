@@ -92,7 +92,7 @@ fn told(shown: &Shown, step: &StepAnswer) -> Html {
             }
             // The verdict above the board already tells the result of a harmful step.
             if shown.is_moving() {
-            } else if shown.harm().is_some() || lead.is_some() && shape().view {
+            } else if shown.harm().is_some() || lead.is_some() && (shape().view || shape().small) {
                 <details><summary>{ "What each server does in this step" }</summary>{ sentences }</details>
             } else {
                 <div class="sentences">{ sentences }</div>
