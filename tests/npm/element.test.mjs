@@ -499,7 +499,8 @@ test("an entry that a scenario gives only by its term shows no command", async (
 
 test("an entry of a whiteboard's run shows only the command that its author wrote", async () => {
   const { commandOf } = await importInstalled("element/words.js");
-  const { Simulation } = await import("raftarium");
+  const { init, Simulation } = await import("raftarium");
+  await init();
   const sim = Simulation.fromWhiteboard("S1: 1 1(add) 1(x=1) 2 leader\nS2: 1\nS3: 1");
 
   assert.deepEqual(sim.view().servers[0].log.map(commandOf), ["", "add", "x=1", ""]);
