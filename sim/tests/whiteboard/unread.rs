@@ -214,6 +214,7 @@ fn a_line_that_might_be_a_row_or_a_step_is_no_prose() {
         assert_eq!(unread_lines(&board(&format!("{LOGS}S1 crashes\n{line}"))), [5], "{line}");
     }
     assert_eq!(unread_lines(&board("Alice: 1\nBob: 1\n\nCarol")), [4]);
+    assert_eq!(unread_lines(&board("Raft quiz\n\nName Term Entries\nS1 3 1 2\nS2 3 1")), [3]);
 }
 
 #[test]

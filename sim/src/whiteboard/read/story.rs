@@ -16,7 +16,7 @@ use super::row::{Habits, Row};
 use super::servers::{Written, add_facts};
 use super::steps::{self, StepError};
 use super::unread::{Doubt, Unread, Unused};
-use super::words::is_one_of;
+use super::words::{is_digit, is_one_of};
 use super::{LINE_MAX, ReadError, nearest};
 use crate::whiteboard::board::{LINES_MAX, Line};
 use crate::whiteboard::names::Names;
@@ -226,6 +226,8 @@ fn zones(lines: &[Plain], logs: &Range<usize>, mut names: Names) -> Vec<Zone> {
     let zone = |at: usize| match at {
         // Without logs, the first line may be a step already.
         _ if at < logs.start && logs.is_empty() => Zone::BelowLogs,
+        // Words on top of the rows may be the headings of a table, unless they have the number or the colon of a title.
+        _ if at + 1 == logs.start && !lines[at].words.contains(|sign| is_digit(sign) || sign == ':') => Zone::AmongLogs,
         _ if at < logs.start => Zone::AboveLogs,
         _ if at < logs.end => Zone::AmongLogs,
         _ if at < paragraph => Zone::BelowLogs,
