@@ -120,6 +120,7 @@ pub(super) fn board(logs: impl IntoIterator<Item = Vec<Term>>) -> Board {
         lines: Vec::new(),
         unread: Vec::new(),
         unused: Vec::new(),
+        is_prose_checked: false,
         newcomers: Vec::new(),
         changes: raftarium_core::Mistakes::NONE,
         change_lines: Vec::new(),

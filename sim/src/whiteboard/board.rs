@@ -44,6 +44,9 @@ pub struct Board {
     /// The prose around the logs that is no question, with the notes and remarks at the logs. To write the board as a
     /// text, `question` and `lines` have these words too.
     pub unused: Vec<Unused>,
+    /// Whether the prose is known to agree with the logs, as in the library. The headlines then need no situation.
+    #[doc(hidden)]
+    pub is_prose_checked: bool,
     /// The numbers of the lines that change a rule, from 1.
     #[doc(hidden)]
     pub change_lines: Vec<usize>,

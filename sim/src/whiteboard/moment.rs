@@ -85,6 +85,7 @@ impl Board {
             lines: Vec::new(),
             unread: Vec::new(),
             unused: Vec::new(),
+            is_prose_checked: false,
             newcomers: Vec::new(),
             changes,
             change_lines: Vec::new(),

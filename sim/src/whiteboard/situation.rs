@@ -53,9 +53,10 @@ impl Board {
         let ends_with_words = |server: &Server| {
             server.log.last().is_some_and(|last| !last.command.is_empty() && !last.command.contains('='))
         };
-        !self.question.is_empty()
+        let has_words = !self.question.is_empty()
             || self.lines.iter().any(|line| !line.note.is_empty())
-            || self.servers.iter().any(ends_with_words)
+            || self.servers.iter().any(ends_with_words);
+        has_words && !self.is_prose_checked
     }
 }
 

@@ -79,7 +79,8 @@ impl Run {
     }
 
     /// A board is written for its answer, so the steps after its opening belong to the figure.
-    fn of_board(board: Board, opening: Option<usize>, facts: &[Fact]) -> Self {
+    fn of_board(mut board: Board, opening: Option<usize>, facts: &[Fact]) -> Self {
+        board.is_prose_checked = true;
         let whiteboard = Whiteboard::new(board.clone());
         let answer = Whiteboard::at(board, opening.unwrap_or(usize::MAX)).answer();
         let opening = answer.step;

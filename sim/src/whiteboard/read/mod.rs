@@ -159,6 +159,7 @@ fn read_lines(mut lines: Vec<Plain>) -> Result<Board, ReadError> {
         lines: story.lines,
         unread: story.unread,
         unused: story.unused,
+        is_prose_checked: false,
         change_lines: lines.iter().filter(|line| line.kind == LineKind::Change).map(|line| line.number).collect(),
         readings: cluster.readings,
     })
