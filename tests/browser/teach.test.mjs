@@ -196,7 +196,7 @@ test("a presented whiteboard has large logs and step text, and small cards", asy
     await page.setViewportSize(size);
     for (const selector of [".log-frame .cell", ".told p"]) {
       await eventually(`${selector} is large and in sight at ${size.width} px`, async () => {
-        const [shown, card] = [await measure(selector), await measure(".three .headline")];
+        const [shown, card] = [await measure(selector), await measure(".answers .topics")];
         return shown.type > 1 / 40 && shown.type > 1.3 * card.type && shown.bottom <= 1;
       });
     }

@@ -46,6 +46,11 @@ export class Whiteboard {
     return this.table.getByRole("button", { name: `${server} index ${index}, ${more}` });
   }
 
+  /** Returns the open answer, if it has this title. @param {string} name */
+  answer(name) {
+    return this.page.getByRole("region", { name, exact: true });
+  }
+
   /** Waits until the answers belong to the text. */
   answered() {
     return this.page.locator('main[aria-busy="false"]').waitFor();

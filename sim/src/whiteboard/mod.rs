@@ -48,6 +48,8 @@ pub mod moves;
 mod names;
 mod origin;
 mod past;
+#[doc(hidden)]
+pub mod prediction;
 mod proof;
 mod read;
 mod situation;

@@ -10,6 +10,7 @@ mod moves;
 mod names;
 mod paper;
 mod practice;
+mod prediction;
 mod present;
 mod proofs;
 mod questions;

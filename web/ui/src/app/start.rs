@@ -21,6 +21,7 @@ pub(crate) fn first_state() -> State {
     let address = if by_link && !names_only_a_place() { Address::default() } else { Address::FIRST_VISIT };
     let mut state = State::new(address.setup(), !prefers_reduced_motion());
     state.history = History::starting_at(StopId(random::id()));
+    state.visitor.is_projected = is_projected();
     if by_link {
         open_address(&mut state);
     }
@@ -62,6 +63,10 @@ pub(crate) fn first_state() -> State {
 /// repeat. Also true in the views for projectors and frames, which have no line for the dare.
 fn declines_dare() -> bool {
     IN_BROWSER && matches!(document().query_selector("html[data-acted], html[data-view]"), Ok(Some(_)))
+}
+
+fn is_projected() -> bool {
+    IN_BROWSER && matches!(document().query_selector("html[data-view=present]"), Ok(Some(_)))
 }
 
 /// Reads a number about the displayed picture of the election. `static/election-opening.js` sets these attributes.

@@ -119,7 +119,10 @@ impl State {
     pub(crate) fn steps_of_part(&self) -> Steps {
         if let Some(editor) = self.whiteboard() {
             let is_broken = editor.error.is_some();
-            return Steps { is_first: is_broken || editor.is_at_start(), is_last: is_broken || editor.is_at_end() };
+            return Steps {
+                is_first: is_broken || editor.is_at_start() && !editor.has_just_revealed(),
+                is_last: is_broken || editor.is_at_end() && !editor.hides_answer(),
+            };
         }
         if let Some(practice) = self.place.practice() {
             return Steps { is_first: practice.is_at_start(), is_last: practice.is_finished() };

@@ -23,6 +23,8 @@ pub(crate) struct Visitor {
     pub(crate) stored_progress: Option<Rc<Progress>>,
     /// Whether this tab has begun with a first visit, whose welcome nobody has dismissed.
     pub(crate) is_new: bool,
+    /// Whether the page is the view for a projector.
+    pub(crate) is_projected: bool,
     /// The results of a class, as the teacher has pasted them.
     pub(crate) results: AttrValue,
 }

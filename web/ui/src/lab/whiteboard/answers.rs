@@ -1,47 +1,100 @@
-//! The cards with the three answers, their proofs, and the assumptions.
+//! The one open answer with its proof, the buttons for the other answers, and the assumptions.
 
 use raftarium_sim::core::EntryId;
 use raftarium_sim::notation::{Commitment, Tile};
 use raftarium_sim::outlook::Fate;
+use raftarium_sim::whiteboard::prediction::Topic;
 use raftarium_sim::whiteboard::{Answer, Assumption, Property};
 use yew::prelude::*;
 
 use super::logs::focus_on;
 use super::shown::Shown;
+use super::situation;
 use crate::picture::logs::{Spot, single_tile};
 use crate::picture::steps::NEXT;
 use crate::state::lab::whiteboard::{BoardAction, Chosen, Draft, Question};
+use crate::state::on;
 
 pub(super) fn answers(shown: &Shown, onspot: &Callback<Option<Spot>>) -> Html {
-    let card = |question: Question, title: &'static str, content: Option<Html>| {
-        let is_chosen = shown.chosen().question == Some(question);
-        html! {
-            <section class={classes!("card", is_chosen.then_some("chosen"))} aria-label={title}>
-                <h2>{ title }</h2>
-                { content.unwrap_or_else(|| html! { <p class="muted">{ "Searching …" }</p> }) }
-            </section>
-        }
-    };
-    let answer = shown.answer();
     let board = &shown.editor.board;
-    let about_entries = if board.asks_about_commit() { "What is committed?" } else { "Can an entry be lost?" };
+    let is_story = board.asks().is_some() && shown.asked().is_some_and(|asked| asked.topic == Some(Topic::Steps));
+    let topics = [Topic::Steps, Topic::Election, Topic::Entries, Topic::Origin];
+    let topics = Vec::from_iter(topics.into_iter().filter(|topic| *topic != Topic::Steps || is_story));
+    let open = shown.topic().filter(|topic| topics.contains(topic));
+
     html! {
-        <div class="three">
-            if !board.unread.is_empty() {
+        <div class="answers">
+            <div class="segments topics" role="group" aria-label="Questions">
+                { for topics.iter().map(|topic| button(shown, *topic)) }
+            </div>
+            if !board.unread.is_empty() && open.is_some() {
                 <p class="as-drawn">
                     <strong>{ "For the logs as drawn: " }</strong>
-                    { "these answers leave out what was not understood, which can change them." }
+                    { "this answer leaves out what was not understood, which can change it." }
                 </p>
             }
-            { card(Question::Entry, about_entries, answer.map(|_| entry(shown))) }
-            { card(Question::Election, "Who can win?", Some(election(shown))) }
-            { card(Question::Origin, "Can these logs arise?", answer.map(|answer| origin(shown, answer, onspot))) }
+            { open.map(|topic| card(shown, topic)) }
+            { shown.answer().map(|answer| assumptions(shown, answer, onspot)) }
         </div>
     }
 }
 
-fn caveats(shown: &Shown) -> Html {
-    shown.editor.caveats().into_iter().map(|caveat| html! { <p class="caveat">{ caveat }</p> }).collect()
+fn title(shown: &Shown, topic: Topic) -> &'static str {
+    match (topic, shown.editor.board.asked_property()) {
+        (Topic::Steps, _) => "What happens?",
+        (Topic::Election, _) => "Who can win?",
+        (Topic::Entries, Some(Property::Committed)) => "What is committed?",
+        (Topic::Entries, Some(Property::Safe)) => "What is safe?",
+        (Topic::Entries, _) => "Can an entry be lost?",
+        (Topic::Origin, _) => "Can these logs arise?",
+    }
+}
+
+fn button(shown: &Shown, topic: Topic) -> Html {
+    let with = |question| Chosen { question: Some(question), ..shown.chosen() };
+    let chosen = match topic {
+        Topic::Steps => Chosen::default(),
+        Topic::Election => with(Question::Election),
+        Topic::Entries => with(Question::Entry),
+        Topic::Origin => with(Question::Origin),
+    };
+    let is_open = shown.topic() == Some(topic);
+    let onclick = on(&shown.dispatch, BoardAction::Choose(chosen));
+    html! {
+        <button key={topic as usize} type="button" aria-pressed={is_open.to_string()} {onclick}>{ title(shown, topic) }</button>
+    }
+}
+
+fn card(shown: &Shown, topic: Topic) -> Html {
+    let content = match (topic, shown.answer()) {
+        (Topic::Election, _) => election(shown),
+        (_, None) => html! { <p class="muted">{ "Searching …" }</p> },
+        (Topic::Entries, Some(_)) => entry(shown),
+        (Topic::Origin, Some(answer)) => origin(shown, answer),
+        (Topic::Steps, Some(answer)) => story(shown, answer),
+    };
+    html! { <section class="open-answer" aria-label={title(shown, topic)}>{ content }</section> }
+}
+
+/// Returns what stands right below a verdict: the warnings, and the buttons that change its situation.
+fn conditions(shown: &Shown) -> Html {
+    let caveats = shown.editor.caveats().into_iter().map(|caveat| html! { <p class="caveat">{ caveat }</p> });
+    html! { <>{ for caveats }{ situation::marks(shown) }</> }
+}
+
+/// Tells what the steps lead to, once they are over.
+fn story(shown: &Shown, answer: &Answer) -> Html {
+    let to_end = on(&shown.dispatch, BoardAction::GoTo(usize::MAX));
+    html! {
+        if shown.has_next() {
+            <div class="buttons">
+                <span class="muted">{ "The answer comes after the last step." }</span>
+                <button type="button" class="button" onclick={to_end}>{ "Go to the last step" }</button>
+            </div>
+        } else {
+            <p class="headline">{ &answer.verdict }</p>
+        }
+    }
 }
 
 fn entry(shown: &Shown) -> Html {
@@ -58,13 +111,8 @@ fn entry(shown: &Shown) -> Html {
         };
     }
 
-    // "Which entries are committed?" is about all entries, until the reader chooses one.
-    if let Some(answer) = shown.answer()
-        && shown.editor.board.asks_about_commit()
-        && shown.editor.board.asked_entry_in(answer).is_none()
-        && shown.chosen().entry.is_none()
-    {
-        return commits(shown, answer);
+    if let Some(answer) = shown.answer().filter(|_| shown.is_about_all_entries()) {
+        return all_entries(shown, answer);
     }
 
     let chosen = shown.with_entry(id);
@@ -78,7 +126,7 @@ fn entry(shown: &Shown) -> Html {
                 { single_tile(&tile) }
                 <span>{ &entry.headline }</span>
             </p>
-            { caveats(shown) }
+            { conditions(shown) }
             <p>{ &entry.reason }</p>
             <div class="buttons">
                 { proof(shown, first, "Show how it is lost", chosen, &entry.lost_by) }
@@ -92,14 +140,17 @@ fn entry(shown: &Shown) -> Html {
     }
 }
 
-/// Tells which entries are committed. The reason is that of the last entry which is or may be committed.
-fn commits(shown: &Shown, answer: &Answer) -> Html {
+/// Answers a question about all entries. For commits, the reason is that of the last entry which is or may be committed.
+fn all_entries(shown: &Shown, answer: &Answer) -> Html {
+    let property = shown.editor.board.asked_property().unwrap_or(Property::CanBeLost);
     let last = answer.entries.iter().rfind(|entry| entry.committed || entry.may_be_committed);
     html! {
         <>
-            <p class="headline">{ answer.about_entries(Property::Committed) }</p>
-            { caveats(shown) }
-            { for last.map(|entry| html! { <p>{ &entry.commitment }</p> }) }
+            <p class="headline">{ answer.about_entries(property) }</p>
+            { conditions(shown) }
+            if let Some(entry) = last.filter(|_| property == Property::Committed) {
+                <p>{ &entry.commitment }</p>
+            }
             <p class="muted">{ "Click an entry to ask about it." }</p>
         </>
     }
@@ -132,17 +183,23 @@ fn election(shown: &Shown) -> Html {
     let elected_by = shown.answer().and_then(|answer| answer.servers.get(position)).map(|it| &it.elected_by[..]);
     let label = if candidate.can_win == Some(false) { "Elect it after other leaders" } else { "Elect it" };
 
+    let elect = proof(shown, "button", label, shown.with_candidate(position), elected_by.unwrap_or_default());
+
+    // "Can S5 win?" gets the answer about S5 first.
+    let is_about_one =
+        shown.asked().is_some_and(|asked| asked.topic == Some(Topic::Election) && asked.choices.is_empty());
     html! {
         <>
-            <p class="headline">{ &election.headline }</p>
-            { caveats(shown) }
-            if !election.reason.is_empty() {
-                <p>{ &election.reason }</p>
+            <p class="headline">{ if is_about_one { &candidate.headline } else { &election.headline } }</p>
+            { conditions(shown) }
+            if is_about_one {
+                <div class="buttons">{ elect }</div>
+            } else {
+                if !election.reason.is_empty() {
+                    <p>{ &election.reason }</p>
+                }
+                <div class="candidate-row"><strong>{ &candidate.headline }</strong>{ elect }</div>
             }
-            <div class="candidate-row">
-                <strong>{ &candidate.headline }</strong>
-                { proof(shown, "button", label, shown.with_candidate(position), elected_by.unwrap_or_default()) }
-            </div>
             <p>{ vote.map_or(&candidate.reason, |vote| &vote.reason) }</p>
             <details>
                 <summary>{ "The numbers of each vote" }</summary>
@@ -152,7 +209,7 @@ fn election(shown: &Shown) -> Html {
     }
 }
 
-fn origin(shown: &Shown, answer: &Answer, onspot: &Callback<Option<Spot>>) -> Html {
+fn origin(shown: &Shown, answer: &Answer) -> Html {
     let history = answer.origin.history.clone().map(|text| {
         let (dispatch, show) = (shown.dispatch.clone(), shown.show.clone());
         let onclick = move |_| {
@@ -163,6 +220,19 @@ fn origin(shown: &Shown, answer: &Answer, onspot: &Callback<Option<Spot>>) -> Ht
         html! { <button type="button" class="button" {onclick}>{ "Play the history" }</button> }
     });
 
+    html! {
+        <>
+            <p class={classes!("headline", (answer.possible == Some(false)).then_some("impossible"))}>
+                { &answer.origin.headline }
+            </p>
+            <p>{ &answer.origin.reason }</p>
+            <div class="buttons">{ history }</div>
+        </>
+    }
+}
+
+/// Lists the facts that the text doesn't state, which hold for all answers.
+fn assumptions(shown: &Shown, answer: &Answer, onspot: &Callback<Option<Spot>>) -> Html {
     let assumption = |assumption: &Assumption| {
         html! {
             <li>
@@ -185,19 +255,16 @@ fn origin(shown: &Shown, answer: &Answer, onspot: &Callback<Option<Spot>>) -> Ht
     // The reader's own choices may be wrong, so they stand out.
     let (readings, others) =
         answer.assumptions.split_at(shown.editor.board.readings.len().min(answer.assumptions.len()));
-    let assumed = others.iter().fold("Assumed at the start:".to_owned(), |all, next| all + " " + &next.text);
+    let is_impossible = answer.possible == Some(false) && shown.topic() != Some(Topic::Origin);
     html! {
         <>
-            <p class={classes!("headline", (answer.possible == Some(false)).then_some("impossible"))}>
-                { &answer.origin.headline }
-            </p>
-            <p>{ &answer.origin.reason }</p>
-            <div class="buttons">{ history }</div>
-            <p class="muted">{ &answer.cluster }</p>
+            if is_impossible {
+                <p class="impossible">{ &answer.origin.headline }</p>
+            }
             { for readings.iter().map(|reading| html! { <p class="reading">{ &reading.text }</p> }) }
-            <p class="muted">{ assumed }</p>
-            <details>
-                <summary>{ "Change an assumption" }</summary>
+            <details class="assumed">
+                <summary>{ "What is assumed at the start" }</summary>
+                <p>{ &answer.cluster }</p>
                 <ul>{ for others.iter().map(assumption) }</ul>
                 <button type="button" class="button" onclick={change}>{ "Change a server’s state" }</button>
             </details>

@@ -50,13 +50,20 @@ pub(super) fn Logs(Props { shown, picture, onspot }: &Props) -> Html {
     };
     let onpress = {
         let shown = shown.clone();
-        ongesture.reform(move |spot| click(&shown, spot))
+        let ongesture = ongesture.clone();
+        Callback::from(move |spot| match shown.pick_at(spot) {
+            Some(pick) => shown.dispatch.emit(pick.into()),
+            None => ongesture.emit(click(&shown, spot)),
+        })
     };
     let onkey = {
         let shown = shown.clone();
         Callback::from(move |KeyPress { spot, event }| {
             let is_plain = !event.ctrl_key() && !event.meta_key() && !event.alt_key();
-            if is_plain && let Some(gesture) = key(&shown, spot, &event.key()) {
+            if is_plain
+                && !shown.hides_answer()
+                && let Some(gesture) = key(&shown, spot, &event.key())
+            {
                 event.prevent_default();
                 ongesture.emit(gesture);
             }

@@ -12,8 +12,10 @@ mod logs;
 mod messages;
 mod moves;
 mod picture;
+mod prediction;
 pub(crate) mod search;
 mod shown;
+mod situation;
 pub(crate) mod solver;
 mod steps;
 mod tools;
@@ -25,11 +27,13 @@ mod what_if;
 use std::rc::Rc;
 
 use raftarium_sim::whiteboard::changes;
+use raftarium_sim::whiteboard::prediction::Topic;
 use yew::prelude::*;
 
 use self::add_step::AddStep;
 use self::fields::TextField;
 use self::logs::Logs;
+use self::prediction::QuestionBar;
 use self::shown::Shown;
 use self::solver::{Query, use_reply};
 use self::steps::Steps;
@@ -107,9 +111,6 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
                         if has_failed {
                             <p class="card problem" role="alert">{ "The calculation has failed for this text." }</p>
                         }
-                        if shown.has_answers() {
-                            { answers::answers(&shown, &onspot) }
-                        }
                         if editor.is_stopped() && !editor.is_typed() {
                             <Suggestions text={editor.draft.text()} />
                         }
@@ -129,39 +130,66 @@ fn board(
     onspot: &Callback<Option<Spot>>,
     onrules: Callback<MouseEvent>,
 ) -> Html {
-    let picture = Rc::new(picture::picture(shown, spot));
-    let question = shown.editor.board.question.join(" ");
-    let rules = changes::lines(shown.editor.board.changes).join(", ");
+    let mut picture = picture::picture(shown, spot);
+    prediction::mark(&mut picture, shown);
+    let picture = Rc::new(picture);
+
+    let board = &shown.editor.board;
+    let rules = changes::lines(board.changes).join(", ");
+    let (has_votes, is_hidden) = (shown.topic() == Some(Topic::Election), shown.hides_answer());
+    let class = classes!(
+        "card",
+        "board",
+        "has-picks",
+        size(shown),
+        has_votes.then_some("has-votes"),
+        board.lines.is_empty().then_some("is-still"),
+        shown.is_at_question().then_some("is-at-question"),
+        shown.is_moving().then_some("is-moving"),
+    );
+    // A class hears the question after the steps. The heading keeps its room until then.
+    let is_early = is_hidden && !shown.is_asking();
 
     html! {
         <section
             id={BOARD}
-            class={classes!("card", "board", size(shown), shown.has_answers().then_some("has-votes"))}
+            {class}
             style={format!("--letters:{}", votes::upright_letters(shown))}
-            aria-label="Logs and votes"
+            aria-label="Logs and answers"
             tabindex="-1"
         >
-            if !question.is_empty() {
-                <h2 class="asked" dir="auto" tabindex="0">{ question }</h2>
+            { situation::unused(shown) }
+            if let Some(question) = board.asks() {
+                <h2 class={classes!("asked", is_early.then_some("is-early"))} dir="auto" tabindex="0">{ question }</h2>
             }
             if !rules.is_empty() {
                 <p class="changed-rules"><strong>{ "What if … " }</strong>{ rules }</p>
             }
             <Logs shown={shown.clone()} picture={Rc::clone(&picture)} onspot={onspot.clone()} />
-            if shown.has_answers() {
+            if has_votes {
                 { votes::votes(shown) }
             }
             { variables::variables(shown, variables) }
-            { tools::controls(shown, spot, onspot) }
-            if !shown.is_about_harm() {
+            { tools::controls(shown, spot.filter(|_| !is_hidden), onspot) }
+            if shown.has_answers() {
                 <AddStep shown={shown.clone()} />
             }
-            <Steps shown={shown.clone()} />
-            if !shown.is_at_unread() {
+            if !shown.is_at_question() {
+                <Steps shown={shown.clone()} />
+            }
+            if !shown.is_at_unread() || shown.is_at_question() {
                 { unread::unread(shown) }
             }
             { messages::messages(shown) }
-            { tools::key_row(shown, &picture.legend(), onrules) }
+            if is_hidden {
+                { prediction::invitation(shown) }
+            } else {
+                { tools::key_row(shown, &picture, onrules) }
+            }
+            if shown.has_answers() {
+                { answers::answers(shown, onspot) }
+            }
+            <QuestionBar shown={shown.clone()} />
         </section>
     }
 }

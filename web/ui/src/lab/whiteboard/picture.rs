@@ -2,6 +2,7 @@
 
 use raftarium_sim::core::{EntryId, LogIndex};
 use raftarium_sim::notation::{Button, Deleted, Mark, Picture, Remark, Row};
+use raftarium_sim::whiteboard::prediction::Topic;
 use raftarium_sim::whiteboard::{HarmKind, INDEX_MAX, Role, State};
 
 use super::logs::cell_at;
@@ -41,9 +42,7 @@ pub(super) fn picture(shown: &Shown, used: Option<Spot>) -> Picture {
 
 /// Adds what holds at the end of the step.
 fn add_results(row: &mut Row, shown: &Shown) {
-    if shown.has_answers() {
-        add_answers(row, shown);
-    }
+    add_answers(row, shown);
     if let Some(before) = shown.before(row.number) {
         add_changes(row, before, &shown.servers()[row.number].state);
     }
@@ -102,18 +101,19 @@ fn add_harm(row: &mut Row, shown: &Shown) {
     row.remark = Some(Remark { text, abridged: None, is_result: true });
 }
 
+/// Adds the marks that explain the displayed answer.
 fn add_answers(row: &mut Row, shown: &Shown) {
     let broken = match shown.answer() {
-        Some(answer) if shown.is_start() => &answer.origin.entries[..],
+        Some(answer) if shown.is_start() && shown.has_answers() => &answer.origin.entries[..],
         _ => &[],
     };
-    // A preselected entry would distract from the entries that break a rule.
-    let chosen = if broken.is_empty() || shown.chosen().entry.is_some() { shown.entry() } else { None };
+    let has_fates = shown.topic() == Some(Topic::Entries);
+    let chosen = shown.entry().filter(|_| has_fates && !shown.is_about_all_entries());
 
     for cell in &mut row.cells {
         let Some(tile) = &mut cell.tile else { continue };
         let id = EntryId::new(cell.index, tile.term);
-        tile.fate = shown.fate_of(id).map(|answer| answer.fate);
+        tile.fate = shown.fate_of(id).filter(|_| has_fates).map(|answer| answer.fate);
         tile.is_harmed = broken.iter().any(|place| place.server == row.number && place.index == id.index);
         tile.is_chosen = chosen == Some(id);
     }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use raftarium_sim::core::EntryId;
 use raftarium_sim::outlook::Fate;
+use raftarium_sim::whiteboard::prediction::{Asked, Choice, Topic};
 use raftarium_sim::whiteboard::{Answer, ElectionAnswer, EntryAnswer, Harm, Outcome, ServerAnswer, State, StepAnswer};
 use yew::prelude::*;
 
@@ -73,9 +74,37 @@ impl Shown {
         (harm.found == Some(true) && self.is_current && is_last_step && has_changes).then_some(harm)
     }
 
-    /// Whether the page shows the votes, the fates and the three cards.
+    /// Whether a class is still to predict the answer. A harmful run is an answer that the teacher has asked for.
+    pub(super) fn hides_answer(&self) -> bool {
+        self.editor.hides_answer() && !self.is_about_harm()
+    }
+
+    /// Whether the page offers the answers.
     pub(super) fn has_answers(&self) -> bool {
-        !self.is_about_harm()
+        !self.is_about_harm() && !self.hides_answer()
+    }
+
+    pub(super) fn asked(&self) -> Option<&Asked> {
+        self.solution.as_ref().map(|solution| &solution.asked)
+    }
+
+    /// Returns the open answer: that of the last click, or else that of the board's question.
+    pub(super) fn topic(&self) -> Option<Topic> {
+        match self.chosen().question {
+            _ if !self.has_answers() => None,
+            Some(Question::Election) => Some(Topic::Election),
+            Some(Question::Entry) => Some(Topic::Entries),
+            Some(Question::Origin) => Some(Topic::Origin),
+            Some(Question::Harm) | None if self.chosen().entry.is_some() => Some(Topic::Entries),
+            Some(Question::Harm) | None if self.chosen().server.is_some() => Some(Topic::Election),
+            Some(Question::Harm) | None => self.asked()?.topic,
+        }
+    }
+
+    /// Whether the question is about all entries, as in "Which entries are committed?", and nobody has chosen one.
+    pub(super) fn is_about_all_entries(&self) -> bool {
+        let choices = self.asked().map_or(&[][..], |asked| &asked.choices);
+        self.chosen().entry.is_none() && choices.iter().any(|offer| matches!(offer.choice, Choice::Entry(_)))
     }
 
     /// Whether the displayed step is a line that is not understood.

@@ -7,6 +7,7 @@ use std::rc::{Rc, Weak};
 
 use gloo_timers::callback::Timeout;
 use raftarium_sim::whiteboard::moves::Move;
+use raftarium_sim::whiteboard::prediction::Asked;
 use raftarium_sim::whiteboard::{Answer, State, Whiteboard, read};
 use serde::{Deserialize, Serialize};
 use yew::prelude::*;
@@ -29,6 +30,7 @@ pub(super) struct Query {
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Solution {
     pub(super) answer: Answer,
+    pub(super) asked: Asked,
     /// The servers before the step. Empty at the start.
     pub(super) before: Vec<State>,
     pub(super) moves: Vec<Move>,
@@ -56,7 +58,8 @@ impl Query {
         } else {
             whiteboard.previous_states().unwrap_or_default().into()
         };
-        Some(Solution { answer, before, moves: whiteboard.moves(), variables: table(&whiteboard) })
+        let asked = Asked::of(&whiteboard, &answer);
+        Some(Solution { answer, asked, before, moves: whiteboard.moves(), variables: table(&whiteboard) })
     }
 }
 

@@ -48,7 +48,7 @@ pub(super) fn Steps(Props { shown }: &Props) -> Html {
 
 fn step_bar(shown: &Shown) -> StepBar {
     let back = (!shown.editor.is_at_start()).then(|| on(&shown.dispatch, BoardAction::Back));
-    let next = shown.has_next().then(|| on(&shown.dispatch, BoardAction::Next));
+    let next = (shown.has_next() || shown.hides_answer()).then(|| on(&shown.dispatch, BoardAction::Next));
 
     StepBar {
         position: Some(Position {

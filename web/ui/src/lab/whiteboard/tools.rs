@@ -1,14 +1,15 @@
 //! The legend of the logs, and the controls that change an entry or a server.
 
 use raftarium_sim::core::{LogIndex, Term};
-use raftarium_sim::notation::Mark;
+use raftarium_sim::notation;
+use raftarium_sim::whiteboard::prediction::Topic;
 use raftarium_sim::whiteboard::{SERVERS_MAX, Server, Status};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::logs::focus_on;
 use super::shown::Shown;
-use super::{BOARD, fields, votes};
+use super::{BOARD, fields, prediction, votes};
 use crate::browser::focus;
 use crate::picture::logs::{Spot, legend};
 use crate::state::lab::whiteboard::{BoardAction, Chosen, Edit, Field, Question};
@@ -42,7 +43,7 @@ pub(super) fn controls(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Opti
 }
 
 /// Returns the last row of the board. `onrules` leads to the panel "What if", which a narrow window has further down.
-pub(super) fn key_row(shown: &Shown, marks: &[Mark], onrules: Callback<MouseEvent>) -> Html {
+pub(super) fn key_row(shown: &Shown, picture: &notation::Picture, onrules: Callback<MouseEvent>) -> Html {
     let board = &shown.editor.board;
     // The same button then adds a server, so it must not keep the focus.
     let to_start = shown.dispatch.reform(|_| {
@@ -71,17 +72,12 @@ pub(super) fn key_row(shown: &Shown, marks: &[Mark], onrules: Callback<MouseEven
                     { "Type or paste logs" }
                 </button>
                 <button type="button" class="button small to-rules" onclick={onrules}>{ "Change a rule" }</button>
-                { legend(marks) }
-                if shown.has_answers() {
+                { prediction::legend(picture) }
+                { legend(&picture.legend()) }
+                if shown.topic() == Some(Topic::Election) {
                     { votes::legend(shown) }
                 }
             </div>
-            if let Some(answer) = shown.answer().filter(|answer| shown.has_answers() && answer.possible == Some(false)) {
-                <p class="impossible cannot-arise">
-                    { &answer.origin.headline }
-                    { " The last card has the reason." }
-                </p>
-            }
         </div>
     }
 }

@@ -10,7 +10,7 @@ use raftarium_sim::practice::{Look, Picks, Picture, Question, Row, Tile, Value};
 use yew::html::onclick;
 use yew::prelude::*;
 
-use crate::picture::logs::{LogTable, Spot, as_button, legend, legend_on_paper, verdict};
+use crate::picture::logs::{LogTable, Spot, as_button, legend, legend_of_picks, legend_on_paper, verdict};
 
 pub(super) struct Drawing<'a> {
     pub(super) question: &'a Question,
@@ -41,9 +41,11 @@ impl Drawing<'_> {
         let style = format!("--columns:{};--rows:{}", logs.columns.len(), picture.rows.len().max(start.rows.len()));
         let has_commands = tiles(&picture.rows).any(|tile| !tile.command.is_empty());
         let is_by_rows = start.rows.iter().any(|row| row.choice.is_some());
-        let class = classes!("quiz", has_commands.then_some("commands"), is_by_rows.then_some("by-rows"));
+        let class = classes!("quiz", "has-picks", has_commands.then_some("commands"), is_by_rows.then_some("by-rows"));
         // A sheet of paper has several questions, whose ids would collide.
         let ids = self.onpick.is_some().then_some(AttrValue::Static("quiz-"));
+
+        let picks = Vec::from_iter((0..self.question.choices.len()).filter_map(|choice| self.button(choice).pick));
 
         html! {
             <div {class} {style}>
@@ -55,24 +57,12 @@ impl Drawing<'_> {
                 }
                 <LogTable picture={Rc::clone(&logs)} label="Logs" {ids} onpress={self.onpress()} />
                 if self.onpick.is_some() {
-                    <div class="legends">{ self.legend_of_mistakes() }{ legend(&logs.legend()) }</div>
+                    <div class="legends">{ legend_of_picks(&picks) }{ legend(&logs.legend()) }</div>
                 } else {
                     { legend_on_paper(&logs.legend()) }
                 }
             </div>
         }
-    }
-
-    /// Explains the signs of a wrong answer. `None` if the picture has none.
-    fn legend_of_mistakes(&self) -> Option<Html> {
-        let signs = [(Pick::Missed, "missed", "right, but not marked"), (Pick::Wrong, "amiss", "marked, but wrong")];
-        let mut keys = Vec::new();
-        for (pick, class, words) in signs {
-            if (0..self.question.choices.len()).any(|choice| self.button(choice).pick == Some(pick)) {
-                keys.push(html! { <li><span {class}><i class="tickbox" /></span>{ words }</li> });
-            }
-        }
-        (!keys.is_empty()).then(|| html! { <ul class="legend of-mistakes" aria-hidden="true">{ for keys }</ul> })
     }
 
     fn onpress(&self) -> Callback<Spot> {

@@ -76,3 +76,15 @@ pub(crate) fn verdict(button: Button) -> &'static str {
         Some(Pick::Unpicked | Pick::Picked) | None => "",
     }
 }
+
+/// Explains the signs of a wrong answer. `None` if `picks` has none of them.
+pub(crate) fn legend_of_picks(picks: &[Pick]) -> Option<Html> {
+    let signs = [(Pick::Missed, "missed", "right, but not marked"), (Pick::Wrong, "amiss", "marked, but wrong")];
+    let mut keys = Vec::new();
+    for (pick, class, words) in signs {
+        if picks.contains(&pick) {
+            keys.push(html! { <li><span {class}><i class="tickbox" /></span>{ words }</li> });
+        }
+    }
+    (!keys.is_empty()).then(|| html! { <ul class="legend of-mistakes" aria-hidden="true">{ for keys }</ul> })
+}

@@ -25,7 +25,7 @@ use std::rc::Rc;
 use raftarium_sim::notation::Picture;
 use yew::prelude::*;
 
-pub(crate) use self::button::{Spot, as_button, verdict};
+pub(crate) use self::button::{Spot, as_button, legend_of_picks, verdict};
 pub(crate) use self::cell::single_tile;
 pub(crate) use self::legend::{legend, legend_on_paper};
 use self::row::{Line, Name};

@@ -112,7 +112,10 @@ impl State {
                 return self.opening.wanted =
                     Some(Rc::new(Wanted { errand: Some(FetchPurpose::Part(seat)), ..wanted }));
             }
-            Some(Ok(AddressContent::Whiteboard(draft))) => self.open_whiteboard(draft),
+            Some(Ok(AddressContent::Whiteboard(draft))) => {
+                self.open_whiteboard(draft);
+                self.show_board_to_class(true);
+            }
             Some(Ok(AddressContent::Page(Page::Practice(mut practice)))) => {
                 Rc::make_mut(&mut practice).scope = Scope::Alone;
                 self.show_in_lecture(Page::Practice(practice));

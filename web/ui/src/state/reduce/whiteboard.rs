@@ -41,6 +41,7 @@ impl State {
             Some(editor) => Rc::make_mut(editor).open(draft),
             None => self.editor = Some(Rc::new(Editor::new(draft))),
         }
+        self.show_board_to_class(self.visitor.is_projected);
 
         // The cluster of a lesson stays with its lesson.
         if self.place.of_run().is_learn() {
@@ -53,6 +54,11 @@ impl State {
         self.panels.menu = None;
         self.playback.playing = false;
         self.run.version += 1;
+    }
+
+    /// Says whether a class looks at the whiteboard, which then begins without its answer.
+    pub(super) fn show_board_to_class(&mut self, has_class: bool) {
+        self.editor.iter_mut().for_each(|editor| Rc::make_mut(editor).show_to_class(has_class));
     }
 
     fn take_moment(&mut self, entry: Option<EntryId>) {

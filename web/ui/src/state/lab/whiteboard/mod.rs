@@ -6,6 +6,7 @@
 mod draft;
 mod edit;
 mod link;
+mod prediction;
 #[cfg(test)]
 mod tests;
 mod unread;
@@ -16,11 +17,13 @@ mod what_if;
 use std::rc::Rc;
 
 use raftarium_sim::core::{EntryId, Mistakes};
-use raftarium_sim::whiteboard::{Board, Harm, ReadError, read};
+use raftarium_sim::whiteboard::prediction::Choice;
+use raftarium_sim::whiteboard::{Board, Harm, ReadError, Status, mark, read};
 
 pub(crate) use self::draft::{Chosen, Draft, Field, FieldLine, Paste, Question};
 pub(crate) use self::edit::Edit;
 pub(crate) use self::link::WHITEBOARD;
+use self::prediction::Prediction;
 pub(crate) use self::unread::Repair;
 pub(crate) use self::versions::Versions;
 pub(crate) use self::walk::Extent;
@@ -46,6 +49,8 @@ pub(crate) struct Editor {
     pub(crate) loss: Option<String>,
     /// While "What goes wrong?" searches, the number of lines after which the search has begun.
     pub(crate) search: Option<usize>,
+    /// `None` unless a class looks at the board, on a projector or in a lecture.
+    pub(crate) prediction: Option<Prediction>,
     /// The last result of that search, which may be about another text.
     finding: Option<Rc<Finding>>,
     walk: Walk,
@@ -72,6 +77,8 @@ pub(crate) enum BoardAction {
     Type(FieldLine, String),
     /// Changes the server at a position.
     Edit(usize, Edit),
+    /// Marks the server at a position as crashed, as the leader or as neither, and keeps the other words of the text.
+    Mark(usize, Status),
     AddServer,
     /// Inserts a line after this number of steps, and goes there.
     Insert(usize, String),
@@ -89,6 +96,8 @@ pub(crate) enum BoardAction {
     /// Shows the decisive step of the harmful run.
     PlayFinding(Rules),
     Choose(Chosen),
+    /// Adds a choice of the class, or takes it back.
+    Pick(Choice),
     /// Shows the end of a step.
     GoTo(usize),
     /// Goes to the next move, which may be the first move of the next step.
@@ -113,6 +122,7 @@ impl Editor {
             is_playing: false,
             loss: None,
             search: None,
+            prediction: None,
             finding: None,
             walk: Walk::default(),
             earlier: Vec::new(),
@@ -152,6 +162,8 @@ impl Editor {
             // The other actions work on the last readable board, and would overwrite the unreadable text.
             _ if self.error.is_some() => {}
             BoardAction::Edit(server, edit) => self.edit_server(server, edit),
+            BoardAction::Mark(server, status) => self.mark(server, status),
+            BoardAction::Pick(choice) => self.pick(choice),
             BoardAction::AddServer => self.edit(Board::add_server),
             BoardAction::Insert(step, line) => self.splice(step, 0, &[line]),
             BoardAction::Prove(step, lines) => self.prove(step, &lines),
@@ -161,8 +173,8 @@ impl Editor {
             BoardAction::Searched(harm) => self.take_result(harm),
             BoardAction::PlayFinding(rules) => self.play_finding(rules),
             BoardAction::GoTo(step) => self.go_to(step),
-            BoardAction::Next => self.next(),
-            BoardAction::Back => self.back(),
+            BoardAction::Next => self.present_next(),
+            BoardAction::Back => self.present_previous(),
             BoardAction::Advance => self.advance(),
             BoardAction::Measured(extent) => self.measure(extent),
             BoardAction::Play => self.play(),
@@ -240,6 +252,13 @@ impl Editor {
         self.edit(|board| edit.apply(board, position));
         let written = self.board.servers.get(position).and_then(|server| edit.written(server));
         self.draft.chosen.entry = written.or(self.draft.chosen.entry);
+    }
+
+    fn mark(&mut self, position: usize, status: Status) {
+        match mark(&self.draft.text(), position, status) {
+            Some(text) => self.replace(Draft { step: self.draft.step, chosen: self.draft.chosen, ..Draft::of(&text) }),
+            None => self.edit_server(position, Edit::Status(status)),
+        }
     }
 
     /// Puts lines in the place of `removed` steps after `step`, and plays the first new line.

@@ -2,6 +2,7 @@ use std::time::Duration;
 
 use raftarium_sim::gallery::Lesson;
 use raftarium_sim::levels::Level;
+use raftarium_sim::whiteboard::prediction::Choice;
 use serde_json::json;
 
 use super::*;
@@ -13,7 +14,7 @@ use crate::state::learn::attack::{AttackAction, OpenedLevel};
 use crate::state::learn::lesson::{Turn, time_for};
 use crate::state::learn::practice::PracticeAction;
 use crate::state::learn::tour::Tour;
-use crate::state::{OpenAction, Opened, Page, PlaceAction, PlaybackAction, Shelf, State, Wanted};
+use crate::state::{BoardAction, OpenAction, Opened, Page, PlaceAction, PlaybackAction, Shelf, State, Wanted};
 
 fn file(name: &str) -> Option<String> {
     std::fs::read_to_string(in_static(name)).ok()
@@ -206,6 +207,7 @@ fn assert_presenter_reaches_every_part(first: Bookmark) {
         _ if state.steps_of_part().is_last => LectureAction::Next.into(),
         Some(taught) => turn(taught.presented()),
         None if state.place.attack().is_some() => PlaceAction::Attack(AttackAction::Next).into(),
+        None if state.whiteboard().is_some() => BoardAction::Next.into(),
         None => PracticeAction::Next.into(),
     };
     let states = std::iter::successors(Some(act(start(), LectureAction::Go(first))), |state| {
@@ -237,11 +239,30 @@ fn each_part_is_a_stop_and_a_detour_leads_back() {
     assert_eq!(back.whiteboard().map(|editor| &editor.draft), first.whiteboard().map(|editor| &editor.draft));
 
     let at_end = act(second, LectureAction::Back);
-    assert!(at_end.steps_of_part().is_last && !at_end.steps_of_part().is_first);
+    assert!(at_end.whiteboard().is_some_and(|editor| editor.is_at_end()) && !at_end.steps_of_part().is_first);
 
     let away = act(Rc::clone(&at_end), PlaceAction::ShowPage(Some(Page::Map)));
     let Some(Left::Lecture(bookmark)) = away.lectures.left.clone() else { panic!("no way back") };
     assert_eq!((spot(&away), act(away, LectureAction::Go(bookmark)).link(None)), (None, at_end.link(None)));
+}
+
+#[test]
+fn a_board_with_a_question_shows_its_answer_before_the_lecture_goes_on() {
+    let boards = json!([{ "whiteboard": "figure-7" }, { "whiteboard": "S1: 1\nS2: 1" }]);
+    let asking = act(act(opened(&boards), LectureAction::Next), BoardAction::Pick(Choice::Server(1)));
+    let editor = |state: &State| Rc::clone(state.whiteboard().expect("a whiteboard"));
+    assert!(editor(&asking).is_asking() && asking.steps_of_part().is_first && !asking.steps_of_part().is_last);
+
+    let revealed = act(Rc::clone(&asking), BoardAction::Next);
+    assert_eq!(editor(&revealed).judged_picks(), [Choice::Server(1)]);
+    assert!(revealed.steps_of_part().is_last && !revealed.steps_of_part().is_first);
+    assert_eq!(editor(&act(Rc::clone(&revealed), BoardAction::Back)), editor(&asking));
+
+    // A proof doesn't ask again, and a board without a question has nothing to hide.
+    let proof = act(Rc::clone(&revealed), BoardAction::Prove(0, vec!["(a) wins".into()]));
+    let plain = act(revealed, LectureAction::Next);
+    assert!(!editor(&proof).hides_answer() && !editor(&plain).hides_answer() && plain.steps_of_part().is_last);
+    assert_eq!(plain.lectures.answers.result(&plain.lectures.published().expect("a lecture")).answers, []);
 }
 
 #[test]

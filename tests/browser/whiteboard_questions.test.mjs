@@ -1,0 +1,86 @@
+// One question at a time: the open answer and its marks, unused prose, and a class that predicts the answer.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sharedVisit } from "./harness.mjs";
+import { painted } from "./picture.mjs";
+import { PHONE, openBoard } from "./whiteboard.mjs";
+
+const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], hasTouch: true });
+
+const LOGS = "S1 (leader): 1 1 2 3 3\nS2: 1 1 2 3\nS3: 1 1 2\nS4: 1 1 2 3 3\nS5: 1 1";
+
+/** Counts the open answers, the tables of votes, and whether an entry has a shield or a stroke. */
+async function visible(page) {
+  const count = (selector) => page.locator(selector).count();
+  return {
+    answers: await count(".open-answer"),
+    votes: await count(".vote-frame"),
+    fates: (await count(".log-frame .cell:is(.is-safe, .doomed)")) > 0,
+  };
+}
+
+test("only the open answer has its marks, and the others are one press away", async (t) => {
+  const { page, board } = await openBoard(visit, t, { text: LOGS });
+  assert.deepEqual(await visible(page), { answers: 0, votes: 0, fates: false });
+
+  await board.press("Who can win?");
+  await board.answer("Who can win?").waitFor();
+  assert.deepEqual(await visible(page), { answers: 1, votes: 1, fates: false });
+
+  await board.paste(`Which entries are safe?\n${LOGS}`);
+  await board.answer("What is safe?").waitFor();
+  assert.deepEqual(await visible(page), { answers: 1, votes: 0, fates: true });
+});
+
+test("a crash in the prose takes one tap, right below the verdict", async (t) => {
+  const text = `A Raft cluster has five servers, S1 to S5.\n${LOGS}\nThe leader crashes. Which servers can be elected?`;
+  const { page, board } = await openBoard(visit, t, { text, size: PHONE });
+  const verdict = board.answer("Who can win?").locator(".headline");
+  assert.match(await page.locator(".unused").innerText(), /five servers, S1 to S5\. The leader crashes\.$/);
+  assert.match(await verdict.innerText(), /^With all five servers running/);
+  await board.isInSight(verdict);
+
+  await board.button("Crashed: S1").tap();
+  await verdict.getByText(/^With S1 crashed.* S2 and S4 can win/).waitFor();
+  assert.match(await board.logs.inputValue(), /^A Raft cluster has five servers, S1 to S5\.\n.*crashed/s);
+
+  await board.button("Undo").tap();
+  await board.hasText(board.logs, text);
+});
+
+test("on a projector, the class picks servers, and the clicker shows the answer beside its choice", async (t) => {
+  const { page, board } = await openBoard(visit, t, { address: "?view=present#whiteboard=figure-7&answer=origin" });
+  const row = (name) => board.table.getByRole("button", { name });
+  await page.getByText("Pick the servers.").waitFor();
+  assert.deepEqual(await visible(page), { answers: 0, votes: 0, fates: false });
+
+  await row("(a)").click();
+  await row("(b)").tap();
+  await row("(c)").press("Space");
+  await page.keyboard.press("PageDown");
+  await board.isInSight(board.answer("Who can win?").getByText(/\(a\), \(c\) and \(d\) can win/));
+  for (const name of [/^\(a\).*right$/, /^\(b\).*wrongly marked$/, /^\(c\).*right$/, /^\(d\).*missed$/]) await row(name).waitFor();
+
+  await page.keyboard.press("PageUp");
+  await board.button("Show the answer").waitFor();
+  assert.equal(await board.table.getByRole("button", { pressed: true }).count(), 3);
+});
+
+test("on a projector, the steps come before the question about entries", async (t) => {
+  const { page, board } = await openBoard(visit, t, { address: "?view=present#whiteboard=figure-6" });
+  const question = page.getByRole("heading", { name: /which entries are committed/ });
+  assert.equal(await question.isVisible(), false);
+
+  while (!(await question.isVisible())) {
+    await page.keyboard.press("PageDown");
+    await painted(page);
+    await board.answered();
+  }
+  assert.equal(await page.locator(".log-frame .cell.committed").count(), 0);
+  await board.cell("S3", 8).click();
+  await board.press("Show the answer");
+  await board.answer("What is committed?").getByText(/entries 1 to 7 are committed/).waitFor();
+  await board.table.getByRole("button", { name: /^S1 index 8,.*wrongly marked$/ }).waitFor();
+  assert.ok((await page.locator(".log-frame .cell.committed").count()) > 0);
+});

@@ -1,0 +1,126 @@
+//! The question for a class: bare logs in which it picks servers or entries, and later its choice beside the answer.
+
+use raftarium_sim::core::EntryId;
+use raftarium_sim::notation::{Button, Commitment, Pick, Picture};
+use raftarium_sim::whiteboard::prediction::{Choice, Topic};
+use yew::prelude::*;
+
+use super::logs::cell_at;
+use super::shown::Shown;
+use crate::browser::focus::recover;
+use crate::picture::logs::{Spot, legend_of_picks};
+use crate::picture::steps::{NEXT, StepBar, StepButton};
+use crate::state::lab::whiteboard::BoardAction;
+use crate::state::on;
+
+impl Shown {
+    /// Whether the steps are over, and the class is thinking about the question.
+    pub(super) fn is_asking(&self) -> bool {
+        self.hides_answer() && self.editor.is_asking()
+    }
+
+    /// Whether the class sees the question or its answer, and no step.
+    pub(super) fn is_at_question(&self) -> bool {
+        self.is_asking() || self.editor.has_just_revealed() && self.has_answers()
+    }
+
+    /// Returns the action for a press on a name or a cell, if that is a possible answer.
+    pub(super) fn pick_at(&self, spot: Spot) -> Option<BoardAction> {
+        let choice = match spot.index {
+            None => Choice::Server(spot.server),
+            Some(_) => cell_at(self, spot).map(|cell| Choice::Entry(EntryId::new(cell.index, cell.term)))?,
+        };
+        self.asked()?.offers(choice).then_some(BoardAction::Pick(choice)).filter(|_| self.is_asking())
+    }
+
+    /// Returns the mark of a name or a cell. `None` if it is no possible answer, or if nobody has picked anything.
+    fn pick(&self, choice: Choice) -> Option<Pick> {
+        let asked = self.asked().filter(|asked| asked.offers(choice))?;
+        if self.is_asking() {
+            let is_picked = self.editor.prediction.as_ref()?.picks.contains(&choice);
+            return Some(if is_picked { Pick::Picked } else { Pick::Unpicked });
+        }
+
+        let picks = self.editor.judged_picks();
+        let is_judged = !picks.is_empty() && self.topic() == asked.topic;
+        is_judged.then(|| asked.judge(choice, picks))
+    }
+}
+
+/// Adds the marks of the class. While the answer is hidden, removes all marks and buttons that would lead to it.
+pub(super) fn mark(picture: &mut Picture, shown: &Shown) {
+    let is_hidden = shown.hides_answer();
+    // Steps show their commits, unless the question is about them.
+    let hides_commits =
+        is_hidden && (shown.is_start() || shown.asked().is_none_or(|it| it.topic == Some(Topic::Entries)));
+
+    let mut offered = Vec::new();
+    let mut set = |button: &mut Option<Button>, choice: Option<Choice>| {
+        let pick = choice.and_then(|choice| shown.pick(choice));
+        if is_hidden {
+            // The copies of an entry share a choice. Tab stops only at the first copy.
+            *button = pick.map(|_| Button { is_tab_stop: !offered.contains(&choice), is_current: false, pick });
+            offered.push(choice);
+        } else if let Some(button) = button {
+            button.pick = pick;
+        }
+    };
+
+    for row in &mut picture.rows {
+        set(&mut row.button, Some(Choice::Server(row.number)));
+        for cell in &mut row.cells {
+            let id = cell.tile.as_ref().map(|tile| EntryId::new(cell.index, tile.term));
+            set(&mut cell.button, id.map(Choice::Entry));
+
+            let Some(tile) = cell.tile.as_mut().filter(|_| is_hidden) else { continue };
+            tile.is_chosen = shown.is_asking() && id == shown.asked().and_then(|asked| asked.entry);
+            if hides_commits {
+                tile.commitment = Commitment::Unstated;
+            }
+        }
+    }
+}
+
+/// Returns the line that tells the class what to do. `None` if the question has nothing to pick.
+pub(super) fn invitation(shown: &Shown) -> Option<Html> {
+    let words = match shown.asked().filter(|_| shown.is_asking())?.choices.first()?.choice {
+        Choice::Server(_) => "Pick the servers.",
+        Choice::Entry(_) => "Pick the entries.",
+    };
+    Some(html! { <p class="invitation">{ words }</p> })
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub(super) shown: Shown,
+}
+
+/// The buttons of the question and of its answer. They take the place of the step bar, whose sentences could give the answer away.
+#[component]
+pub(super) fn QuestionBar(Props { shown }: &Props) -> Html {
+    // The button that has led here is gone, and the same holds on the way back.
+    let is_shown = shown.is_at_question();
+    let was_shown = use_mut_ref(|| is_shown);
+    use_effect(move || {
+        if was_shown.replace(is_shown) != is_shown {
+            recover(NEXT);
+        }
+    });
+    if !is_shown {
+        return Html::default();
+    }
+
+    let (is_asking, dispatch) = (shown.is_asking(), &shown.dispatch);
+    let back = (!is_asking || !shown.editor.is_at_start()).then(|| on(dispatch, BoardAction::Back));
+    let next = StepButton::next((is_asking || shown.has_next()).then(|| on(dispatch, BoardAction::Next)));
+
+    let mut bar = StepBar::new(StepButton::back(back));
+    bar.next = Some(if is_asking { next.labelled("Show the answer") } else { next });
+    bar.html()
+}
+
+/// Explains the signs of a wrong choice.
+pub(super) fn legend(picture: &Picture) -> Option<Html> {
+    let cells = picture.rows.iter().flat_map(|row| row.cells.iter().map(|cell| cell.button).chain([row.button]));
+    legend_of_picks(&Vec::from_iter(cells.filter_map(|button| button?.pick)))
+}
