@@ -72,6 +72,7 @@ test("our own Markdown can be pasted into either field, and the history plays by
   await board.logs.press("ControlOrMeta+Home");
   await page.keyboard.press("End");
   await page.keyboard.type(" 1 2");
+  await board.press("Can these logs arise?");
   await board.press("Play the history");
   await page.getByText(/^Step 2 of/).waitFor();
   await page.keyboard.press("ControlOrMeta+z");

@@ -72,10 +72,13 @@ test("“Who can win?” shows crashed voters and cast votes", async (t) => {
   const { page, board } = await openBoard(visit, t, { text: "S1: 1 crashed\nS2: 1 crashed\nS3: 1" });
   const votes = page.getByRole("group", { name: "Votes" });
   const marks = (row) => votes.locator("tbody tr").nth(row).getByRole("img").evaluateAll((all) => all.map((it) => it.ariaLabel));
+  await board.press("Who can win?");
   await page.getByRole("region", { name: "Who can win?" }).getByText(/^Nobody can win now/).waitFor();
   assert.deepEqual(await marks(2), ["crashed", "crashed", "yes"]);
 
   await board.paste("5 servers\nS1 times out\nS2 times out\ndeliver S1 -> S3");
+  await page.getByText("Step 3 of 3").waitFor();
+  await board.press("Who can win?");
   await board.button("S2 can win 3 of 5").waitFor();
   assert.deepEqual(await marks(0), ["has voted for it", "has voted for another", "has voted for it", "yes", "yes"]);
 });

@@ -27,10 +27,10 @@ pub(super) fn answers(shown: &Shown, onspot: &Callback<Option<Spot>>) -> Html {
             <div class="segments topics" role="group" aria-label="Questions">
                 { for topics.iter().map(|topic| button(shown, *topic)) }
             </div>
-            if !board.unread.is_empty() && open.is_some() {
+            if !board.unread.is_empty() {
                 <p class="as-drawn">
                     <strong>{ "For the logs as drawn: " }</strong>
-                    { "this answer leaves out what was not understood, which can change it." }
+                    { "the answers leave out what was not understood, which can change them." }
                 </p>
             }
             { open.map(|topic| card(shown, topic)) }

@@ -15,9 +15,9 @@ const FLYING_MAX: usize = 30;
 const DOTS_MAX: usize = 14;
 
 impl Shown {
-    /// Returns the moves of the displayed step. Empty if nothing travels in it.
+    /// Returns the moves of the displayed step. Empty if nothing travels in it, and while a class sees the question or its answer.
     fn moves(&self) -> &[Move] {
-        let is_shown = self.played().is_some() && !self.is_at_unread();
+        let is_shown = self.played().is_some() && !self.is_at_unread() && !self.is_at_question();
         self.solution.as_ref().filter(|_| is_shown).map_or(&[], |solution| &solution.moves)
     }
 
