@@ -223,7 +223,9 @@ fn a_marked_leader_gets_the_election_with_it_and_without_it() {
 
     let answer = played("S1: 1 leader\nS2: 1\nS3: 1 crashed");
     assert_eq!(answer.election.headline, "S1 and S2 can win now. If the leader S1 crashes, nobody can win.");
-    assert!(answer.servers[1].headline.ends_with("If the leader S1 crashes, S2 can't win."));
+    for server in &answer.servers[..2] {
+        assert!(server.headline.ends_with(&format!("If the leader S1 crashes, {} can't win.", server.name)));
+    }
 
     for text in ["S1: 1 leader\nS2: 1\nS3: 1\nS1 crashes", "S1 wins", "members are changing\nS1: 1 leader\nS2: 1"] {
         assert_eq!(played(text).election.without_leader, None, "{text}");

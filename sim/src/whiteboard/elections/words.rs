@@ -26,7 +26,7 @@ impl Electorate<'_> {
         let (name, headline) = (self.name(server), self.preface.before_name(chances));
         match &self.without_leader {
             Some(WithoutLeader { leader, can_win })
-                if now.can_win == Some(true) && leader != name && can_win.iter().all(|winner| winner != name) =>
+                if now.can_win == Some(true) && can_win.iter().all(|winner| winner != name) =>
             {
                 format!("{headline} {}, {name} can't win.", if_leader_crashes(leader))
             }

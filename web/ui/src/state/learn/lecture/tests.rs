@@ -388,7 +388,7 @@ fn the_whiteboards_in_a_lecture_of_version_1_keep_their_notes() {
 fn a_lecture_of_version_2_keeps_its_lines_and_refuses_a_picture_with_an_unread_line() {
     let lecture = sample("data/lectures/0.1.4-early.json");
 
-    assert!(lecture.check().expect_err("an unread line").says.contains("Line 5 was not understood."));
+    assert!(lecture.check().expect_err("an unread line").says.contains("Line 8 was not understood."));
     assert!(!lecture.to_json().contains('#'));
     assert_eq!(Lecture::read(&lecture.to_json()), Ok(lecture));
 }
