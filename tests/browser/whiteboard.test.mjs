@@ -40,14 +40,16 @@ test("a proof is walked step by step, and its link shows the same on a phone", a
   await page.getByText("Step 1 of 2").waitFor();
   assert.equal(await board.steps.inputValue(), "S5 wins with S2 S3\nS5 replicates to all");
   await board.button("Next").and(page.locator(":focus")).waitFor();
-  await page.keyboard.press("Enter");
+  // The election has four moves, and the replication has six.
+  for (let presses = 0; presses < 10; presses++) await page.keyboard.press("Enter");
+  await page.getByRole("img", { name: "Move 6 of 6" }).waitFor();
   await page.getByText("No server has entry 2 of term 2 now.").waitFor();
   const link = await board.copy("Copy the link", "Link");
 
   const phone = await open(t, new URL(link).hash, { size: { width: 390, height: 844 } });
   await phone.page.getByText("No server has entry 2 of term 2 now.").waitFor();
-  assert.equal(await phone.board.step.innerText(), await board.step.innerText());
-  await phone.board.button("Back").tap();
+  assert.equal((await phone.board.step.locator("p").allTextContents()).join(), (await board.step.locator("p").allTextContents()).join());
+  for (let moves = 0; moves < 6; moves++) await phone.board.button("Back").tap();
   await phone.page.getByText("Step 1 of 2").waitFor();
   await phone.board.cell("S2", 2, "term 2").waitFor();
 

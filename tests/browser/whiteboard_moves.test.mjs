@@ -23,13 +23,13 @@ test("a clicker goes through a repair inside its step, and the marks stand at th
   const text = "index: 11 12 13\nS1: 1 3 3 leader term 4\nS2: 1 3 3\nS3: 1 2\nS1 replicates to S3";
   const { page, board } = await openBoard(visit, t, { address: "?view=present#whiteboard" });
   await board.paste(text);
-  await page.getByRole("img", { name: "Move 7 of 7" }).waitFor();
-  for (let move = 6; move > 0; move--) await click(page, "PageUp", `Move ${move} of 7`);
+  await page.getByRole("img", { name: "Move 6 of 6" }).waitFor();
+  for (let move = 5; move > 0; move--) await click(page, "PageUp", `Move ${move} of 6`);
   const place = await board.cell("S3", 11).boundingBox();
 
-  await click(page, "PageDown", "Move 2 of 7");
+  await click(page, "PageDown", "Move 2 of 6");
   await board.table.getByText("no entry 13: rejects").waitFor();
-  await click(page, "PageDown", "Move 3 of 7");
+  await click(page, "PageDown", "Move 3 of 6");
   await board.step.getByText(/nextIndex goes back to 12/).waitFor();
   const entry = await board.cell("S3", 12, "term 2").boundingBox();
   for (const mark of [".repaired .is-different", ".pin.nextIndex"]) {
@@ -37,9 +37,9 @@ test("a clicker goes through a repair inside its step, and the marks stand at th
     assert.ok(Math.abs(x - entry.x) < entry.width / 4, mark);
   }
 
-  for (const move of [4, 5]) await click(page, "PageDown", `Move ${move} of 7`);
+  for (const move of [4, 5]) await click(page, "PageDown", `Move ${move} of 6`);
   assert.equal(await board.cell("S3", 12).count(), 0);
-  await click(page, "PageDown", "Move 6 of 7");
+  await click(page, "PageDown", "Move 6 of 6");
   await board.cell("S3", 13, "term 3").waitFor();
   assert.deepEqual(await board.cell("S3", 11).boundingBox(), place);
   await page.getByText("Step 1 of 1").waitFor();

@@ -4,10 +4,10 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{AppendReply, Body, Message};
+use raftarium_core::{AppendReply, AppendRequest, Body, Message};
 
 use super::marks::Marks;
-use super::request::{Check, Rewrite, span};
+use super::request::{Answer, Check, Rewrite, span};
 use super::{Flight, Load, Move, Setting, election, last_index};
 use crate::model::address::position;
 use crate::model::text::entries;
@@ -38,7 +38,7 @@ pub(super) fn only_move(setting: Setting<'_>, delivery: &Delivery, guesses: &[Gu
             Body::AppendRequest(request) => {
                 let check = Check::of(message, request.prev, delivery);
                 if is_alone {
-                    append(&mut shown, setting, check);
+                    append(&mut shown, setting, request, check);
                 }
                 check.flight()
             }
@@ -82,7 +82,7 @@ fn vote(shown: &mut Move, setting: Setting<'_>, request: &Message, delivery: &De
     shown.sentence = election::sentence(decided, setting.names);
 }
 
-fn append(shown: &mut Move, setting: Setting<'_>, check: Check) {
+fn append(shown: &mut Move, setting: Setting<'_>, request: &AppendRequest, check: Check) {
     let rewrite = Rewrite::of(check.follower, setting);
     let mut marks = Marks { deleted_from: rewrite.deleted_from(), arrived: rewrite.arrived, ..check.marks() };
 
@@ -91,6 +91,14 @@ fn append(shown: &mut Move, setting: Setting<'_>, check: Check) {
         deeds.push(format!("appends {}", entries(first, last)));
         marks.remark = Some(format!("appends {}", span(first, last)));
     }
+    if let Some((first, last)) = request.entries.first().zip(request.entries.last())
+        && deeds.is_empty()
+        && check.answer == Answer::Accepts
+    {
+        deeds.push(format!("already has {}, and deletes nothing", entries(first.id.index, last.id.index)));
+        marks.remark = Some(format!("already has {}", span(first.id.index, last.id.index)));
+    }
+
     let clause = check.clause(setting.names);
     shown.sentence = match deeds.as_slice() {
         [] => format!("{clause}."),
