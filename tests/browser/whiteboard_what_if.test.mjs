@@ -75,7 +75,8 @@ test("the keyboard changes a rule and searches, and an edit hides the result unt
   await board.button("What goes wrong?").press("Enter");
   await page.getByText("Step 2 of 2").waitFor();
   await board.verdict.and(page.locator(":focus")).waitFor();
-  await page.keyboard.press("ArrowLeft");
+  const dots = await page.getByRole("img", { name: /^Move \d+ of/ }).getAttribute("aria-label");
+  for (let moves = Number(dots.split(" ")[1]); moves > 0; moves--) await page.keyboard.press("ArrowLeft");
   await page.getByText("Step 1 of 2").waitFor();
 
   await board.steps.fill("S1 wins");

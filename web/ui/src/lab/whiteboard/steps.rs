@@ -78,6 +78,8 @@ fn told(shown: &Shown, step: &StepAnswer) -> Html {
     let sentences = Html::from_iter(step.sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }));
     let is_impossible = step.outcome == Outcome::Impossible && !shown.is_moving();
     let lead = shown.current_move().map(|current| &current.sentence).filter(|sentence| !sentence.is_empty());
+    // After several moves, the sentences only repeat them, and would push the answer off the screen.
+    let is_folded = shown.move_count() > 1 || shape().view || shape().small;
     let line = step.text.replace("->", "→");
     html! {
         <>
@@ -92,7 +94,7 @@ fn told(shown: &Shown, step: &StepAnswer) -> Html {
             }
             // The verdict above the board already tells the result of a harmful step.
             if shown.is_moving() {
-            } else if shown.harm().is_some() || lead.is_some() && (shape().view || shape().small) {
+            } else if shown.harm().is_some() || lead.is_some() && is_folded {
                 <details><summary>{ "What each server does in this step" }</summary>{ sentences }</details>
             } else {
                 <div class="sentences">{ sentences }</div>
