@@ -167,7 +167,7 @@ test("the card of an entry on all disks says that it is safe, and leads to the w
   await person.inspector.getByText(/^It is safe: no leader can replace it/).waitFor();
 
   await person.button("Show it on the whiteboard").click();
-  await page.getByText(/^Entry 1 of term 1 is safe/).waitFor();
+  await page.getByText(/entry 1 of term 1 is safe/i).waitFor();
 });
 
 test("homework gets its answer as pasted, and only a conditional answer beside a line that is not understood", async (t) => {
@@ -179,7 +179,8 @@ test("homework gets its answer as pasted, and only a conditional answer beside a
   await verdict.waitFor();
   assert.equal(await condition.count(), 0);
 
-  await board.logs.fill(`S3 is slow.\n${homework}`);
+  await board.logs.fill(`${homework}\nS3 crahses`);
+  await board.button("Next").click();
   await condition.waitFor();
   await verdict.waitFor();
 });

@@ -23,8 +23,8 @@ test("a clicker goes through a repair inside its step, and the marks stand at th
   const text = "index: 11 12 13\nS1: 1 3 3 leader term 4\nS2: 1 3 3\nS3: 1 2\nS1 replicates to S3";
   const { page, board } = await openBoard(visit, t, { address: "?view=present#whiteboard" });
   await board.paste(text);
-  await page.getByRole("img", { name: "Move 6 of 6" }).waitFor();
-  for (let move = 5; move > 0; move--) await click(page, "PageUp", `Move ${move} of 6`);
+  await page.getByText("Next: S1 replicates to S3").waitFor();
+  await click(page, "PageDown", "Move 1 of 6");
   const place = await board.cell("S3", 11).boundingBox();
 
   await click(page, "PageDown", "Move 2 of 6");

@@ -28,7 +28,7 @@ test("only the open answer has its marks, and the others are one press away", as
   await board.answer("Who can win?").waitFor();
   assert.deepEqual(await visible(page), { answers: 1, votes: 1, fates: false });
 
-  await board.paste(`Which entries are safe?\n${LOGS}`);
+  await board.paste(`Which entries are safe?\n${LOGS.replace(" (leader)", "")}`);
   await board.answer("What is safe?").waitFor();
   assert.deepEqual(await visible(page), { answers: 1, votes: 0, fates: true });
 });

@@ -198,7 +198,7 @@ fn election(shown: &Shown) -> Html {
                 if !election.reason.is_empty() {
                     <p>{ &election.reason }</p>
                 }
-                <div class="candidate-row"><strong>{ &candidate.headline }</strong>{ elect }</div>
+                <div class="candidate-row"><strong>{ &candidate.chances }</strong>{ elect }</div>
             }
             <p>{ vote.map_or(&candidate.reason, |vote| &vote.reason) }</p>
             <details>

@@ -127,6 +127,7 @@ pub(crate) fn CopyAnswer(Props { editor }: &Props) -> Html {
 const fn subject(chosen: Chosen) -> Subject {
     match chosen {
         Chosen { question: Some(Question::Entry), entry: Some(entry), .. } => Subject::Entry(entry),
+        Chosen { question: Some(Question::Entry), .. } => Subject::Entries,
         Chosen { question: Some(Question::Election), server: Some(server), .. } => Subject::Candidate(server),
         Chosen { question: Some(Question::Election), .. } => Subject::Elections,
         Chosen { question: Some(Question::Origin), .. } => Subject::Origin,

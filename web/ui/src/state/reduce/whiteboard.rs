@@ -36,7 +36,11 @@ impl State {
     }
 
     /// Shows the whiteboard with this draft. The run waits behind it.
-    pub(crate) fn open_whiteboard(&mut self, draft: Draft) {
+    pub(crate) fn open_whiteboard(&mut self, mut draft: Draft) {
+        // A pasted story opens at its end, but a class is to watch it from its start.
+        if self.visitor.is_projected && draft.step == usize::MAX {
+            draft.step = 0;
+        }
         match &mut self.editor {
             Some(editor) => Rc::make_mut(editor).open(draft),
             None => self.editor = Some(Rc::new(Editor::new(draft))),

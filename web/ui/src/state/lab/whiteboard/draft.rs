@@ -109,10 +109,12 @@ impl Draft {
         read(&self.text())
     }
 
-    /// Whether the text has the servers and the rules of `board`. Editing other lines can change them, because rules
-    /// can stand among the steps, and because a text without logs takes its servers from the steps.
+    /// Whether the text has the servers, the rules and the prose of `board`. Editing other lines can change them, because
+    /// rules and prose can stand below the steps, and because a text without logs takes its servers from the steps.
     pub(super) fn starts_like(&self, board: &Board) -> bool {
-        self.read().is_ok_and(|own| own.servers == board.servers && own.changes == board.changes)
+        self.read().is_ok_and(|own| {
+            own.servers == board.servers && own.changes == board.changes && own.question == board.question
+        })
     }
 
     pub(crate) const fn field(&self, field: Field) -> &AttrValue {

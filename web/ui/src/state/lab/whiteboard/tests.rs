@@ -275,3 +275,20 @@ fn the_lab_opens_from_a_page_that_covers_the_whiteboard() {
 
     assert!(lab.place.page().is_none() && lab.whiteboard().is_none());
 }
+
+#[test]
+fn a_new_step_keeps_the_prose_around_the_steps() {
+    for story in ["# Think first.\nThe network is slow today.", "C wins\n\nThe network is slow today."] {
+        let state = with(&opened(&format!("{THREE}\n{story}")), [BoardAction::Insert(0, "A crashes".into())]);
+        assert_eq!(text(&state).matches("The network is slow today.").count(), 1, "{}", text(&state));
+    }
+}
+
+#[test]
+fn a_mark_keeps_the_words_of_the_text_and_can_be_undone() {
+    let exercise = "Three servers have these logs.\na = [1, 1]\nb = [1]\nc = [1]\nThe first one fails. Who can win?";
+    let marked = with(&opened(exercise), [BoardAction::Mark(0, Status::Down)]);
+    assert_eq!(editor(&marked).board.servers[0].status, Status::Down);
+    assert!(exercise.lines().all(|line| text(&marked).contains(line)), "{}", text(&marked));
+    assert_eq!(text(&with(&marked, [BoardAction::Undo])), exercise);
+}

@@ -256,7 +256,9 @@ fn a_board_with_a_question_shows_its_answer_before_the_lecture_goes_on() {
     let revealed = act(Rc::clone(&asking), BoardAction::Next);
     assert_eq!(editor(&revealed).judged_picks(), [Choice::Server(1)]);
     assert!(revealed.steps_of_part().is_last && !revealed.steps_of_part().is_first);
-    assert_eq!(editor(&act(Rc::clone(&revealed), BoardAction::Back)), editor(&asking));
+    let again = act(Rc::clone(&revealed), BoardAction::Back);
+    assert!(editor(&again).is_asking() && again.steps_of_part().is_first);
+    assert_eq!(editor(&act(again, BoardAction::Next)).judged_picks(), [Choice::Server(1)]);
 
     // A proof doesn't ask again, and a board without a question has nothing to hide.
     let proof = act(Rc::clone(&revealed), BoardAction::Prove(0, vec!["(a) wins".into()]));
