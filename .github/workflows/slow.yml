@@ -10,7 +10,7 @@ permissions:
 
 env:
   # The same compiler as in main.yml.
-  RUSTUP_TOOLCHAIN: 1.95.0
+  RUSTUP_TOOLCHAIN: 1.100.1
 
 jobs:
   # The steps of a job share a build. A test of xtask checks that no slow step is missing.
@@ -34,7 +34,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --component clippy --no-self-update
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei webkit2gtk-driver xvfb libclang-dev
       - run: cargo xtask test ${{ matrix.options }}

@@ -35,7 +35,7 @@ impl Server {
 
     /// Writes a new file, and then replaces the old one. A crash leaves one of them intact.
     fn save(&self) -> Result<(), Box<dyn Error>> {
-        let content = postcard::to_stdvec(&(self.node.boot(), self.disk.hard_state, &self.disk.entries))?;
+        let content = postcard::to_vec(&(self.node.boot(), self.disk.hard_state, &self.disk.entries))?;
         let new = self.file.with_extension("new");
         let mut file = File::create(&new)?;
         file.write_all(&content)?;

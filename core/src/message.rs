@@ -39,10 +39,10 @@ pub struct Message {
 /// # use raftarium_core::{Body, Header, Message, NodeId, ProtocolVersion, Term};
 /// # let message =
 /// #     Message { header: Header::default(), from: NodeId(1), to: NodeId(2), term: Term(1), body: Body::TimeoutNow };
-/// let bytes = postcard::to_allocvec(&message)?;
+/// let bytes = postcard::to_vec(&message)?;
 /// let (header, _rest) = postcard::take_from_bytes::<Header>(&bytes)?;
 /// assert_eq!(header.version, ProtocolVersion::CURRENT);
-/// # Ok::<(), postcard::Error>(())
+/// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]

@@ -147,7 +147,7 @@ fn a_snapshot_carries_the_sessions_6_3() {
     send(&mut cluster, 1, 0, incr(session, 1, 1));
     cluster.deliver_all();
     let before = replica(&cluster, 1, SessionLimits::default());
-    let snapshot = postcard::to_allocvec(&before).expect("memory is enough");
+    let snapshot = postcard::to_vec(&before).expect("memory is enough");
 
     let again = send(&mut cluster, 1, 0, incr(session, 1, 1));
     cluster.deliver_all();

@@ -11,7 +11,7 @@ use raftarium_core::{
 };
 
 fn encode(message: &Message) -> Vec<u8> {
-    postcard::to_allocvec(message).expect("memory is enough")
+    postcard::to_vec(message).expect("memory is enough")
 }
 
 /// Returns the number of a message's kind. A new kind does not compile until it is listed here.
@@ -116,7 +116,7 @@ fn the_encoding_of_messages_is_stable() {
 fn commands_of_any_length_are_decoded_unchanged() {
     for length in (0..300).chain([10_000]) {
         let payload = Payload::Command(vec![7; length].into());
-        let bytes = postcard::to_allocvec(&payload).expect("memory is enough");
+        let bytes = postcard::to_vec(&payload).expect("memory is enough");
         assert_eq!(postcard::from_bytes(&bytes), Ok(payload), "{length} bytes");
     }
 }
@@ -155,7 +155,7 @@ fn messages_are_small() {
 fn invalid_memberships_are_not_decoded() {
     let parts = |voters: &[u64], outgoing: &[u64], learners: &[u64], learners_next: &[u64], auto_leave: bool| {
         let contexts: &[(u64, &[u8])] = &[];
-        let bytes = postcard::to_allocvec(&(voters, outgoing, learners, learners_next, auto_leave, contexts));
+        let bytes = postcard::to_vec(&(voters, outgoing, learners, learners_next, auto_leave, contexts));
         postcard::from_bytes::<Membership>(&bytes.expect("memory is enough"))
     };
     assert_eq!(parts(&[1, 2, 3], &[], &[4], &[], false).map(|it| it.all().len()), Ok(4));
@@ -172,7 +172,7 @@ fn invalid_memberships_are_not_decoded() {
         ("next a learner, and a voter", parts(&[1, 2], &[2], &[], &[2], false)),
         ("leaves what it is not in", parts(&[1], &[], &[], &[], true)),
     ] {
-        assert_eq!(found, Err(postcard::Error::SerdeDeCustom), "{what}");
+        assert!(matches!(found, Err(postcard::DeserializerError::Custom(_))), "{what}");
     }
 }
 
@@ -218,7 +218,7 @@ fn the_longest_messages_fit_into_the_frames_of_the_guide() {
         length(Body::AppendRequest(AppendRequest { prev: far, entries, commit: far.index, round: most }))
     };
     let membership = Box::new(Membership::new((1..=3).map(NodeId)).expect("voters"));
-    let members = postcard::to_allocvec(&membership).expect("memory is enough").len();
+    let members = postcard::to_vec(&membership).expect("memory is enough").len();
     assert_eq!(members, 9);
 
     for (count, bytes) in [(0, 0), (1, 3 << 20), (4, 14), (64, 6), (20_000, 0)] {

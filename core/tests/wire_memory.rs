@@ -29,7 +29,7 @@ fn allocated<T>(decode: impl FnOnce() -> T) -> usize {
 #[test]
 fn a_false_length_allocates_little_memory() {
     let huge = [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1];
-    let head = postcard::to_allocvec(&(Header::default(), NodeId(2), NodeId(1), Term(3))).unwrap();
+    let head = postcard::to_vec(&(Header::default(), NodeId(2), NodeId(1), Term(3))).unwrap();
     let cases: [(_, &[u8]); 7] = [
         ("entries", &[2, 4, 2]),
         ("the bytes of a command", &[2, 4, 2, 1, 5, 2, 1]),

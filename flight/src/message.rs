@@ -84,7 +84,7 @@ impl<'a> Sent<'a> {
 /// the receiver, even if only one of them hides commands.
 #[must_use]
 pub fn fingerprint(message: &Message) -> u64 {
-    let bytes = postcard::to_allocvec(&Sent::new(message, Commands::Hidden)).expect("a vector takes any value");
+    let bytes = postcard::to_vec(&Sent::new(message, Commands::Hidden)).expect("a vector takes any value");
     xxhash_rust::xxh3::xxh3_64(&bytes)
 }
 

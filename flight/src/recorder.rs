@@ -1,6 +1,7 @@
 //! Writing a recording.
 
 use alloc::vec::Vec;
+use core::convert::Infallible;
 
 use postcard::ser_flavors::Flavor;
 use raftarium_core::{Instant, Node, Output};
@@ -148,20 +149,22 @@ struct Appended<'a>(&'a mut Vec<u8>);
 
 impl Flavor for Appended<'_> {
     type Output = ();
+    type PushError = Infallible;
+    type FinalizeError = Infallible;
 
     #[inline]
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
+    fn try_push(&mut self, byte: u8) -> Result<(), Infallible> {
         self.0.push(byte);
         Ok(())
     }
 
     #[inline]
-    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
+    fn try_extend(&mut self, bytes: &[u8]) -> Result<(), Infallible> {
         self.0.extend_from_slice(bytes);
         Ok(())
     }
 
-    fn finalize(self) -> postcard::Result<()> {
+    fn finalize(self) -> Result<(), Infallible> {
         Ok(())
     }
 }

@@ -145,7 +145,7 @@ mod tests {
             "\u{1b}[2J:7101",
         ] {
             assert!(text.parse::<Address>().is_err(), "{text:?}");
-            let bytes = postcard::to_allocvec(&Address::Name(text.into())).expect("short");
+            let bytes = postcard::to_vec(&Address::Name(text.into())).expect("short");
             assert!(postcard::from_bytes::<Address>(&bytes).is_err(), "{text:?} from another process");
         }
     }
@@ -154,9 +154,9 @@ mod tests {
     fn older_servers_understand_numeric_addresses() {
         for text in ["127.0.0.1:7101", "[::1]:7101"] {
             let old: SocketAddr = text.parse().expect("valid");
-            let bytes = postcard::to_allocvec(&Address::from(old)).expect("short");
+            let bytes = postcard::to_vec(&Address::from(old)).expect("short");
             assert_eq!(postcard::from_bytes(&bytes), Ok(old));
-            assert_eq!(postcard::from_bytes(&postcard::to_allocvec(&old).expect("short")), Ok(Address::from(old)));
+            assert_eq!(postcard::from_bytes(&postcard::to_vec(&old).expect("short")), Ok(Address::from(old)));
         }
     }
 }

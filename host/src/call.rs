@@ -2,16 +2,19 @@
 
 use std::future::Future;
 use std::pin::Pin;
-use std::task::{Context, Poll, ready};
+use std::sync::Arc;
+use std::task::{Context, Poll, Wake, Waker, ready};
+use std::thread::{self, Thread};
 use std::time::Duration;
 
 use crate::error::Error;
+use crate::sys::system;
 
 /// A call that has begun. Wait for its result on a thread with [`wait`](Self::wait), or with `.await` in any runtime.
 ///
 /// Dropping this value does not cancel the call.
 #[derive(Debug)]
-pub struct Call<T>(oneshot::Receiver<Result<T, Error>>);
+pub struct Call<T>(oneshot::AsyncReceiver<Result<T, Error>>);
 
 /// Sends the result of a call.
 pub(crate) type Answer<T> = oneshot::Sender<Result<T, Error>>;
@@ -19,7 +22,7 @@ pub(crate) type Answer<T> = oneshot::Sender<Result<T, Error>>;
 impl<T> Call<T> {
     pub(crate) fn new() -> (Answer<T>, Self) {
         let (answer, call) = oneshot::channel();
-        (answer, Self(call))
+        (answer, Self(call.into_future()))
     }
 
     /// Returns a call that has failed at once.
@@ -35,25 +38,42 @@ impl<T> Call<T> {
     /// # Errors
     ///
     /// If there is no answer. [`Error`] says whether the call can have taken effect.
-    pub fn wait(self) -> Result<T, Error> {
-        #[cfg(feature = "testing")]
-        if crate::sys::simulated::is_running() {
-            return crate::sys::simulated::block_on(&mut { self }, None).unwrap_or_else(|| Err(ended()));
-        }
-        self.0.recv().unwrap_or_else(|_| Err(ended()))
+    pub fn wait(mut self) -> Result<T, Error> {
+        self.block(None).unwrap_or_else(|| Err(ended()))
     }
 
     /// Waits for the result, but not longer than `longest`.
     pub(crate) fn wait_for(&mut self, longest: Duration) -> Option<Result<T, Error>> {
+        self.block(Some(longest))
+    }
+
+    fn block(&mut self, longest: Option<Duration>) -> Option<Result<T, Error>> {
         #[cfg(feature = "testing")]
         if crate::sys::simulated::is_running() {
-            return crate::sys::simulated::block_on(self, Some(longest));
+            return crate::sys::simulated::block_on(self, longest);
         }
-        match self.0.recv_timeout(longest) {
-            Ok(result) => Some(result),
-            Err(oneshot::RecvTimeoutError::Timeout) => None,
-            Err(oneshot::RecvTimeoutError::Disconnected) => Some(Err(ended())),
+
+        let until = longest.map(|longest| system().now() + longest);
+        let waker = Waker::from(Arc::new(Sleeper(thread::current())));
+        loop {
+            if let Poll::Ready(result) = Pin::new(&mut *self).poll(&mut Context::from_waker(&waker)) {
+                return Some(result);
+            }
+            match until.map(|until| until.saturating_sub(system().now())) {
+                None => thread::park(),
+                Some(Duration::ZERO) => return None,
+                Some(rest) => thread::park_timeout(rest),
+            }
         }
+    }
+}
+
+/// Wakes the thread that waits for a call.
+struct Sleeper(Thread);
+
+impl Wake for Sleeper {
+    fn wake(self: Arc<Self>) {
+        self.0.unpark();
     }
 }
 

@@ -188,7 +188,7 @@ impl Encoding {
     /// Appends a value, without reading it back.
     pub(crate) fn put(self, value: &impl Serialize, sink: &mut dyn Write) -> Result<(), String> {
         match self {
-            Self::Postcard => postcard::to_io(value, sink).map(drop).map_err(|error| error.to_string()),
+            Self::Postcard => compact::put_postcard(value, sink),
             Self::Cbor => ciborium::into_writer(value, sink).map_err(|error| error.to_string()),
             Self::Exact => Writer::new(sink, Dialect::Exact).write(value),
             Self::Named => Writer::new(sink, Dialect::Named).write(value),

@@ -25,6 +25,7 @@ use std::sync::Arc;
 use raftarium_core::{Boot, DurableState, Entry, EntryId, HardState, LogIndex, NodeId, Persist, ReceivedChunk};
 use serde::{Deserialize, Serialize};
 
+use crate::encoding::compact::postcard_problem;
 use crate::error::Result;
 use crate::state::any::DecodeState;
 use crate::state::spool::{self, Spool};
@@ -225,7 +226,7 @@ impl Storage {
     /// Writes the updates as one unit: after a crash, the disk has all of them or none. When this returns, they are
     /// durable.
     pub(crate) fn write(&mut self, updates: &[Update]) -> Result<()> {
-        Ok(self.log.append(&postcard::to_allocvec(updates)?)?)
+        Ok(self.log.append(&postcard::to_vec(updates)?)?)
     }
 
     /// Starts a new log. Returns the file for the snapshot at its start.
@@ -423,7 +424,7 @@ fn start_log_after<T>(
     prepare: impl FnOnce() -> io::Result<T>,
 ) -> Result<(LogFile, T)> {
     let DurableState { hard_state, base, membership, entries, applied: _ } = state;
-    let record = postcard::to_allocvec(&(id, boot, hard_state, base, membership, entries))?;
+    let record = postcard::to_vec(&(id, boot, hard_state, base, membership, entries))?;
     let started = prepare().and_then(|prepared| Ok((LogFile::create(&dir.join("log"), &record)?, prepared)));
     started.map_err(|error| {
         if error.kind() != ErrorKind::StorageFull {
@@ -448,10 +449,11 @@ fn replay(path: &Path) -> Result<(NodeId, Boot, DurableState)> {
     let mut records = records.into_iter().enumerate().map(|(nth, (at, record))| ((nth, at), record));
     let (place, first) = records.next().ok_or_else(|| corrupt((0, 8), "there is none".into()))?;
     let (id, boot, hard_state, base, membership, entries): (_, _, _, EntryId, _, _) =
-        postcard::from_bytes(&first).map_err(|error| corrupt(place, error.to_string()))?;
+        postcard::from_bytes(&first).map_err(|error| corrupt(place, postcard_problem(&error)))?;
     let mut state = DurableState { hard_state, base, membership, entries, applied: base.index };
     for (place, record) in records {
-        let updates: Vec<Update> = postcard::from_bytes(&record).map_err(|error| corrupt(place, error.to_string()))?;
+        let updates: Vec<Update> =
+            postcard::from_bytes(&record).map_err(|error| corrupt(place, postcard_problem(&error)))?;
         for Update { hard_state, entries } in updates {
             state.apply(&Persist { hard_state, snapshot: None, entries: &entries });
         }

@@ -8,7 +8,7 @@ import { ALL, STEPS } from "./steps.js";
 
 const README = `# My Raft
 
-\`raft.js\` is the program. Its tests need Node 20 or newer, and nothing else:
+\`raft.js\` is the program. Its tests need Node 26 or newer, and nothing else:
 
 \`\`\`sh
 node --test                                  # all steps

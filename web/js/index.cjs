@@ -1,2 +1,2 @@
-// Node 20.19 or newer can load an ES module with `require`.
+// Node can load an ES module with `require`.
 module.exports = require("./index.js");

@@ -1,5 +1,5 @@
 // @ts-check
-// Bundles the simulation and `raftarium/testing` for programs that can't `require` an ES module: Jest, and Node before 20.19.
+// Bundles the simulation and `raftarium/testing` for programs that can't `require` an ES module, such as Jest.
 
 import { fileURLToPath } from "node:url";
 

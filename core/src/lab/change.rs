@@ -134,7 +134,7 @@ mod tests {
         let list = Vec::from(Mistake::ALL);
         let set = Mistakes::from(list.clone());
 
-        assert_eq!(postcard::to_stdvec(&set).unwrap(), postcard::to_stdvec(&list).unwrap());
+        assert_eq!(postcard::to_vec(&set).unwrap(), postcard::to_vec(&list).unwrap());
         assert_eq!(serde_json::to_string(&set).unwrap(), serde_json::to_string(&list).unwrap());
     }
 
@@ -146,7 +146,7 @@ mod tests {
 
             for second in Named::all() {
                 let set = single.with_name(second.name).unwrap();
-                assert_eq!(postcard::from_bytes::<Mistakes>(&postcard::to_stdvec(&set).unwrap()).unwrap(), set);
+                assert_eq!(postcard::from_bytes::<Mistakes>(&postcard::to_vec(&set).unwrap()).unwrap(), set);
                 assert_eq!(serde_json::from_str::<Mistakes>(&serde_json::to_string(&set).unwrap()).unwrap(), set);
             }
         }
@@ -155,10 +155,10 @@ mod tests {
     #[test]
     fn the_stored_numbers_of_changed_rules_stay() {
         let set = Mistakes::NONE.with_comparison(Comparison::Length).with_votes_to_win(1).with_copies_to_commit(15);
-        assert_eq!(postcard::to_stdvec(&set).unwrap(), [3, 45, 47, 76]);
+        assert_eq!(postcard::to_vec(&set).unwrap(), [3, 45, 47, 76]);
 
         let forgetful = Persistent::ALL.into_iter().fold(Mistakes::NONE, Mistakes::forgetting);
-        assert_eq!(postcard::to_stdvec(&forgetful).unwrap(), [3, 77, 78, 79]);
+        assert_eq!(postcard::to_vec(&forgetful).unwrap(), [3, 77, 78, 79]);
     }
 
     #[test]

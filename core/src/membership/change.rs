@@ -142,7 +142,7 @@ impl Membership {
             return Err(ChangeError::NotJoint);
         }
         let mut left = self.clone();
-        for node in left.learners_next.drain(..).collect::<Vec<_>>() {
+        for node in core::mem::take(&mut left.learners_next) {
             insert(&mut left.learners, node);
         }
         left.outgoing.clear();

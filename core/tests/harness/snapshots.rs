@@ -66,6 +66,6 @@ pub(super) fn encode(ids: impl Iterator<Item = EntryId>) -> Bytes {
 
 fn decode(data: &[u8]) -> Vec<EntryId> {
     let number = |bytes: &[u8]| u64::from_be_bytes(bytes.try_into().expect("eight bytes"));
-    let pairs = data.chunks_exact(16);
+    let pairs = data.as_chunks::<16>().0.iter();
     pairs.map(|pair| EntryId::new(LogIndex(number(&pair[..8])), Term(number(&pair[8..])))).collect()
 }

@@ -195,7 +195,7 @@ pub(crate) fn run(limits: SessionLimits, steps: &[Step]) {
         assert_eq!(replica.sessions.iter().collect::<Vec<_>>(), model.open());
         assert_eq!(replica.total, model.total);
         // A replica that is restored from a snapshot is identical.
-        let snapshot = postcard::to_allocvec(&replica).expect("memory is enough");
+        let snapshot = postcard::to_vec(&replica).expect("memory is enough");
         assert_eq!(postcard::from_bytes::<Replica>(&snapshot).as_ref(), Ok(&replica));
         assert!(replica.request(index, &envelope).is_err(), "an entry is applied once");
     }

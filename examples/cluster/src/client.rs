@@ -55,7 +55,7 @@ impl Client {
         self.last = Sequence(self.last.0 + 1);
         // The client sends one command at a time, so it has all earlier answers.
         let (sequence, answered_below) = (self.last, self.last);
-        let command = postcard::to_allocvec(command)?.into();
+        let command = postcard::to_vec(command)?.into();
         match self.propose(sessions::Request::Command { session, sequence, answered_below, command })? {
             Applied::Answered(response) => Ok(response),
             Applied::Refused(error) => Err(format!("{error}; the command may have been applied, or not").into()),

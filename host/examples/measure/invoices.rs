@@ -74,8 +74,7 @@ impl Invoices {
     }
 
     fn postcard_bytes(&self) -> u64 {
-        let size = postcard::serialize_with_flavor(self, postcard::ser_flavors::Size::default());
-        size.expect("postcard can write invoices") as u64
+        postcard::serialized_size(self).expect("postcard can write invoices") as u64
     }
 }
 

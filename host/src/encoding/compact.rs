@@ -1,15 +1,59 @@
-//! Reads the two encodings that store the compact form of a value: `postcard` and CBOR.
+//! Reads and writes the two encodings that store the compact form of a value: `postcard` and CBOR.
 
+use std::convert::Infallible;
+use std::io::{self, Write};
+
+use postcard::ser_flavors::Flavor;
+use postcard::{DecodeError, DeserializerError, SerializerError, UnexpectedEnd};
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize};
 use serde_ignored::Path;
 
 use super::doubts::Doubts;
 
 pub(crate) fn take_postcard<T: DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, String> {
-    let (value, rest) = postcard::take_from_bytes(bytes).map_err(|error| error.to_string())?;
+    let (value, rest) = postcard::take_from_bytes(bytes).map_err(|error| postcard_problem(&error))?;
     *bytes = rest;
     Ok(value)
+}
+
+/// Says why postcard can't read some bytes. Its own messages are only the names of its variants, such as "Pop".
+pub(crate) fn postcard_problem(error: &DeserializerError<UnexpectedEnd, Infallible>) -> String {
+    match error {
+        DeserializerError::Decode(DecodeError::Pop(_)) => "the data ends too early".into(),
+        DeserializerError::Decode(problem) => format!("the data doesn't fit its type ({problem})"),
+        DeserializerError::Custom(problem) => problem.message().unwrap_or("its type refuses the data").into(),
+        other => format!("postcard can't read this type ({other})"),
+    }
+}
+
+pub(super) fn put_postcard(value: &impl Serialize, sink: &mut dyn Write) -> Result<(), String> {
+    postcard::serialize_with_flavor(value, Streamed(sink)).map_err(|error| match error {
+        SerializerError::PushError(error) => error.to_string(),
+        SerializerError::Custom(problem) => problem.message().unwrap_or("its type refuses to be written").into(),
+        other => format!("postcard can't write this type ({other})"),
+    })
+}
+
+/// Passes postcard's bytes on at once, because a state can be too large for a second copy in memory.
+struct Streamed<'a>(&'a mut dyn Write);
+
+impl Flavor for Streamed<'_> {
+    type Output = ();
+    type PushError = io::Error;
+    type FinalizeError = Infallible;
+
+    fn try_push(&mut self, byte: u8) -> io::Result<()> {
+        self.0.write_all(&[byte])
+    }
+
+    fn try_extend(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.0.write_all(bytes)
+    }
+
+    fn finalize(self) -> Result<(), Infallible> {
+        Ok(())
+    }
 }
 
 /// Takes a value from CBOR, with a doubt if its type has ignored a field.

@@ -106,7 +106,7 @@ impl Serialize for Sample {
             Shape::NewtypeVariant(name, nth, variant) => to.serialize_newtype_variant(name, nth, variant, &parts[0].1),
             Shape::Sequence | Shape::TargetSequence => to.collect_seq(parts.iter().map(|(_, element)| element)),
             Shape::Map | Shape::TargetMap => {
-                to.collect_map(parts.chunks_exact(2).map(|entry| (&entry[0].1, &entry[1].1)))
+                to.collect_map(parts.as_chunks::<2>().0.iter().map(|entry| (&entry[0].1, &entry[1].1)))
             }
             Shape::Tuple => write_parts!(to.serialize_tuple(count), SerializeTuple::serialize_element),
             Shape::TupleStruct(name) => {

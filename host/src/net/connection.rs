@@ -358,7 +358,7 @@ pub(super) fn read_block(stream: &mut impl Read) -> io::Result<Vec<u8>> {
 ///
 /// If the value is too long for a frame.
 pub fn encode<T: Serialize>(value: &T) -> io::Result<Vec<u8>> {
-    let bytes = postcard::to_allocvec(value).map_err(io::Error::other)?;
+    let bytes = postcard::to_vec(value).map_err(io::Error::other)?;
     allowed(bytes.len())?;
     Ok(bytes)
 }

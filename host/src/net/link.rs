@@ -176,7 +176,7 @@ impl Link {
         if let Some(bare) = self.without_terms(load) {
             return self.send(&bare);
         }
-        let bytes = postcard::to_allocvec(load).map_err(io::Error::other)?;
+        let bytes = postcard::to_vec(load).map_err(io::Error::other)?;
         if bytes.len() <= PART {
             return self.send_frame(&bytes);
         }
@@ -198,7 +198,7 @@ impl Link {
         if self.without_terms(load).is_some() || self.looked.elapsed() > OFFERS_FOR {
             return Ok(None);
         }
-        let frame = postcard::to_allocvec(load).map_err(io::Error::other)?;
+        let frame = postcard::to_vec(load).map_err(io::Error::other)?;
         let offered = if frame.len() <= PART { self.connection.offer(&frame)? } else { None };
         Ok(offered.inspect(|_| self.count(&frame)))
     }

@@ -53,7 +53,9 @@ pub(crate) struct Roster {
 impl Roster {
     /// Returns the file with these sealed memberships. The list of servers beside it is at least as new as the entry `floor`.
     pub(crate) fn file(floor: LogIndex, memberships: &[SealedMembership]) -> Vec<u8> {
-        snapshot_file::with_checksum(postcard::to_extend(&(floor, memberships), MAGIC.to_vec()).unwrap_or_default())
+        let mut bytes = MAGIC.to_vec();
+        postcard::to_extend(&(floor, memberships), &mut bytes).expect("a vector takes any membership");
+        snapshot_file::with_checksum(bytes)
     }
 
     /// Reads the sealed memberships in the folder of a server. Damaged ones are of no use, and do no harm.
@@ -163,7 +165,7 @@ impl Server {
     fn seal_membership(&mut self, list: &List, index: LogIndex) {
         // Every server knows the first members.
         let (Ok(party), 1..) = (self.links.identity().party(), index.0) else { return };
-        let (from, text) = (self.node.id(), postcard::to_allocvec(&(index, list)).unwrap_or_default());
+        let (from, text) = (self.node.id(), postcard::to_vec(&(index, list)).unwrap_or_default());
         let membership = |&to: &NodeId| {
             let sealed = party.seal(to.0, &text, system().random().ok()?).ok()?;
             Some(SealedMembership { from, to, index, sealed: sealed.into() })

@@ -40,7 +40,7 @@ impl Control {
         if self == Self::Mark {
             return Request::KeepAlive { session: SESSION };
         }
-        let command = postcard::to_allocvec(&self).unwrap_or_default().into();
+        let command = postcard::to_vec(&self).unwrap_or_default().into();
         Request::Command { session: SESSION, sequence: SEQUENCE, answered_below: SEQUENCE, command }
     }
 

@@ -66,7 +66,9 @@ impl Head {
         if self == Self::default() {
             return Ok(vec![]);
         }
-        postcard::to_extend(&self, vec![0]).map_err(|error| error.to_string())
+        let mut bytes = vec![0];
+        postcard::to_extend(&self, &mut bytes).map_err(|error| error.to_string())?;
+        Ok(bytes)
     }
 
     pub(super) fn take(bytes: &mut &[u8]) -> Result<Self, String> {

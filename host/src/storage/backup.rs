@@ -15,6 +15,7 @@ use std::path::Path;
 use raftarium_core::{LogIndex, Payload};
 use serde::{Deserialize, Serialize};
 
+use crate::encoding::compact::postcard_problem;
 use crate::error::Error;
 use crate::state::Skip;
 use crate::state::spool::Spool;
@@ -47,7 +48,9 @@ impl Backup<Spool> {
         let base = self.base.0.to_le_bytes();
         let start = match &self.tail {
             None => Ok([&STATE_ONLY[..], &base].concat()),
-            Some(tail) => postcard::to_extend(tail, [&WITH_TAIL[..], &base].concat()).map_err(io::Error::other),
+            Some(tail) => {
+                postcard::to_vec(tail).map(|tail| [&WITH_TAIL[..], &base, &tail].concat()).map_err(io::Error::other)
+            }
         };
         let (start, error) = start.map_or_else(|error| (vec![], Some(Err(error))), |start| (start, None));
         error.into_iter().chain(self.state.sealed(start))
@@ -83,7 +86,8 @@ pub(crate) fn read(bytes: &[u8]) -> Result<Backup<&[u8]>, String> {
     let (base, rest) = rest.split_first_chunk().ok_or("it is too short")?;
     let base = LogIndex(u64::from_le_bytes(*base));
     let (tail, state) = if magic == WITH_TAIL {
-        let (tail, state) = postcard::take_from_bytes::<Tail>(rest).map_err(|error| format!("its log: {error}"))?;
+        let (tail, state) = postcard::take_from_bytes::<Tail>(rest)
+            .map_err(|error| format!("its log: {}", postcard_problem(&error)))?;
         (Some(tail), state)
     } else {
         (None, rest)

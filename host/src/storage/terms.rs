@@ -42,7 +42,7 @@ impl Terms {
 
     /// Returns the content of the file.
     pub(crate) fn file(&self) -> Vec<u8> {
-        snapshot_file::with_checksum(postcard::to_allocvec(self).expect("numbers have an encoding"))
+        snapshot_file::with_checksum(postcard::to_vec(self).expect("numbers have an encoding"))
     }
 
     /// Returns the history that ends with the entry `last`. A table without this entry may describe another history, for

@@ -21,7 +21,7 @@ fn replay_time(records: u64) -> Duration {
     let state = DurableState::new(Membership::new([NodeId(1)]).expect("a voter"));
     let mut log = start_log(&dir, NodeId(1), Boot(1), &state).expect("a log");
     for index in 1..=records {
-        log.append(&postcard::to_allocvec(&[update(index)][..]).expect("short")).expect("a write");
+        log.append(&postcard::to_vec(&[update(index)][..]).expect("short")).expect("a write");
     }
     let once = |_| {
         processor_time(|| {

@@ -1,6 +1,7 @@
 //! Encodes values in the postcard format.
 
 use alloc::vec::Vec;
+use core::convert::Infallible;
 
 use postcard::ser_flavors::Flavor;
 use serde::Serialize;
@@ -18,13 +19,15 @@ struct Scattered(Vec<u8>);
 
 impl Flavor for Scattered {
     type Output = Vec<u8>;
+    type PushError = Infallible;
+    type FinalizeError = Infallible;
 
-    fn try_push(&mut self, byte: u8) -> postcard::Result<()> {
+    fn try_push(&mut self, byte: u8) -> Result<(), Infallible> {
         self.0.push(byte);
         Ok(())
     }
 
-    fn try_extend(&mut self, bytes: &[u8]) -> postcard::Result<()> {
+    fn try_extend(&mut self, bytes: &[u8]) -> Result<(), Infallible> {
         if bytes.len() > 10 {
             self.0.extend_from_slice(bytes);
         } else {
@@ -33,7 +36,7 @@ impl Flavor for Scattered {
         Ok(())
     }
 
-    fn finalize(self) -> postcard::Result<Vec<u8>> {
+    fn finalize(self) -> Result<Vec<u8>, Infallible> {
         Ok(self.0)
     }
 }

@@ -104,17 +104,17 @@ impl PacketContent {
     pub(crate) fn bytes(&self) -> u64 {
         let size = match self {
             Self::Raft(Message { header: _, from, to, term, body }) => {
-                postcard::experimental::serialized_size(&(from, to, term, body))
+                postcard::serialized_size(&(from, to, term, body))
             }
             Self::Request { request, attempt: _, ask: Ask::LogCommand(order) } => {
-                postcard::experimental::serialized_size(&(request, order.encode().as_ref()))
+                postcard::serialized_size(&(request, order.encode().as_ref()))
             }
             Self::Request { request, attempt: _, ask: Ask::Read { key, by } } => {
-                postcard::experimental::serialized_size(&(request, key, by))
+                postcard::serialized_size(&(request, key, by))
             }
-            Self::Answer { request, attempt: _, answer } => postcard::experimental::serialized_size(&(request, answer)),
-            Self::Changes(changes) => postcard::experimental::serialized_size(changes),
-            Self::Merged(answer) => postcard::experimental::serialized_size(answer),
+            Self::Answer { request, attempt: _, answer } => postcard::serialized_size(&(request, answer)),
+            Self::Changes(changes) => postcard::serialized_size(changes),
+            Self::Merged(answer) => postcard::serialized_size(answer),
         };
         HEADER_BYTES + size.ok().and_then(|size| u64::try_from(size).ok()).unwrap_or(0)
     }

@@ -7,7 +7,7 @@ use std::{fs, io};
 use crate::Profile;
 
 const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../build/bundle.mjs");
-const MISSING: &str = "\"Build\" is missing. It needs Node 20.19 or newer, with npm, while the page is built";
+const MISSING: &str = "\"Build\" is missing. It needs Node 26 or newer, with npm, while the page is built";
 
 /// Writes the folder `build` into `folder`. If that fails, a debug build gets a note in its place, so `trunk serve` works.
 pub(crate) fn add_build(folder: &Path, profile: Profile) -> io::Result<()> {

@@ -1,4 +1,4 @@
-/** The parts of a WebSocket that the transport uses. Browsers, Node 22 and the package `ws` have them. */
+/** The parts of a WebSocket that the transport uses. Browsers, Node and the package `ws` have them. */
 export interface Socket {
   binaryType: string;
   readonly readyState: number;
@@ -21,7 +21,7 @@ export interface TransportOptions {
   peers: Record<number, string>;
   /** Gets each message from another server. Pass it to `RaftNode.receive`. */
   receive(message: ArrayBuffer): unknown;
-  /** The default is the global class. Node 20 has none, so pass the one of the package `ws`. */
+  /** The default is the global class. */
   WebSocket?: new (url: string) => Socket;
   /**
    * A random text with at least 16 characters, which all servers share. Both ends of a connection must prove that they

@@ -47,8 +47,7 @@ function later(act, delay) {
 function check(options) {
   const { peers, receive, WebSocket, secret, origins, timeout } = options;
   for (const [name, given, type] of [["peers", peers, "object"], ["receive", receive, "function"], ["WebSocket", WebSocket, "function"]]) {
-    const hint = name === "WebSocket" ? ". In Node 20, pass the class of the package `ws`" : "";
-    if (!given || typeof given !== type) throw invalid(`${name} is ${String(given)}, but must be of type ${type}${hint}`, given, String(type));
+    if (!given || typeof given !== type) throw invalid(`${name} is ${String(given)}, but must be of type ${type}`, given, String(type));
   }
   if (!Array.isArray(origins)) throw invalid("origins must be a list of texts", origins, "a list of texts");
   if (!(timeout >= PAUSE_MAX && timeout <= IDLE_MAX)) throw invalid(`timeout is ${timeout}, but must be 1000 to 600000`, timeout, "1000 to 600000");

@@ -229,7 +229,7 @@ impl Core {
         while let Some(output) = self.node.poll() {
             return match output {
                 Output::Send { message, after } => {
-                    let bytes = postcard::to_allocvec(&message).expect("a message has no unencodable types");
+                    let bytes = postcard::to_vec(&message).expect("a message has no unencodable types");
                     object([
                         ("type", "send".into()),
                         ("to", number(message.to.0)),

@@ -97,7 +97,7 @@ impl Checksum {
 
     /// Encodes the next record.
     pub(crate) fn seal(&mut self, content: &impl Serialize) -> Uint8Array {
-        let mut record = postcard::to_allocvec(content).expect("a record has no unencodable types");
+        let mut record = postcard::to_vec(content).expect("a record has no unencodable types");
         self.add(&record);
         record.extend(self.0.to_le_bytes());
         bytes_to_js(&record)

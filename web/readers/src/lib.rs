@@ -19,7 +19,7 @@ use serde::de::DeserializeOwned;
 ///
 /// If postcard can't write a `T`.
 pub fn encode<T: Serialize>(result: &Result<T, String>) -> Vec<u8> {
-    postcard::to_allocvec(result).expect("results have only plain data")
+    postcard::to_vec(result).expect("results have only plain data")
 }
 
 /// Reads the bytes from [`encode`].

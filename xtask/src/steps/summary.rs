@@ -62,7 +62,7 @@ mod tests {
         let native = "test a ... FAILED\ntest b ... ignored, slow\ntest result: FAILED. 3 passed; 1 failed";
         let outcomes = [
             (Step::Native, native, Some(Error::Steps(1))),
-            (Step::Msrv, "skipped: Rust 1.89, because it is missing", None),
+            (Step::Msrv, "skipped: Rust 1.100, because it is missing", None),
             (Step::Page, "", Some(Error::Steps(1))),
         ]
         .map(|(step, log, failure)| Outcome { step, tally: Tally::of(log), failure, time: Duration::ZERO });
@@ -72,7 +72,7 @@ msrv         skipped        0.0 s     0 passed   0 failed
 page         FAILED         0.0 s     0 passed   1 failed
 failed in native: a
 skipped in native: 1 slow tests
-skipped in msrv: Rust 1.89, because it is missing
+skipped in msrv: Rust 1.100, because it is missing
 skipped: browser, because page failed
 left for `cargo xtask test`: fmt, clippy, no-std, swarm, scripts, serve, npm
 left for `cargo xtask test --slow`: clippy, native, doc, peers, semver, projects, swarm, page, site, weight, npm, environments, browser

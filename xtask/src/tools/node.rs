@@ -5,17 +5,17 @@ use std::process::Command;
 use crate::error::{Error, Result};
 use crate::process;
 
-/// The oldest version that the tests support.
-const OLDEST: (u32, u32) = (20, 19);
+/// The oldest major version that the project supports.
+const OLDEST: u32 = 26;
 
 /// Checks that Node and npm are installed. xtask does not install them, because every system has its own way.
 pub(super) fn check() -> Result<()> {
-    let remedy = || format!("Install Node {}.{} or newer, with npm, and try again.", OLDEST.0, OLDEST.1);
+    let remedy = || format!("Install Node {OLDEST} or newer, with npm, and try again.");
     let version = process::probe(Command::new("node").arg("--version"));
     let Some(version) = version else {
         return Err(Error::Missing { what: "Node is not on this machine".to_owned(), remedy: remedy() });
     };
-    if numbers(&version).is_none_or(|numbers| numbers < OLDEST) {
+    if major(&version).is_none_or(|major| major < OLDEST) {
         return Err(Error::Missing { what: format!("Node {} is too old", version.trim()), remedy: remedy() });
     }
     if process::find(process::NPM).is_none() {
@@ -24,10 +24,9 @@ pub(super) fn check() -> Result<()> {
     Ok(())
 }
 
-/// Returns the major and the minor version.
-fn numbers(version: &str) -> Option<(u32, u32)> {
-    let mut parts = version.trim().strip_prefix('v')?.split('.');
-    Some((parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))
+/// Returns the major version.
+fn major(version: &str) -> Option<u32> {
+    version.strip_prefix('v')?.split_once('.')?.0.parse().ok()
 }
 
 #[cfg(test)]
@@ -36,8 +35,8 @@ mod tests {
 
     #[test]
     fn the_version_is_read() {
-        assert_eq!(numbers("v20.20.2\n"), Some((20, 20)));
-        assert_eq!(numbers("v8.0.0"), Some((8, 0)));
-        assert_eq!(numbers("twenty"), None);
+        assert_eq!(major("v26.15.1\n"), Some(26));
+        assert_eq!(major("v8.0.0"), Some(8));
+        assert_eq!(major("twenty"), None);
     }
 }

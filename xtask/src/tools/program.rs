@@ -11,7 +11,7 @@ use super::{node, says_version};
 use crate::error::{Error, Result};
 use crate::{process, say, workspace};
 
-/// The newest version of Trunk that builds with every supported compiler.
+/// The newest version of Trunk that conda-forge has, which saves a build of eight minutes.
 const TRUNK: &str = "0.21.14";
 
 /// A program in the version that this repository needs.

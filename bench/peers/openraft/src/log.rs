@@ -63,7 +63,7 @@ pub(crate) fn write<T: Serialize>(db: &DB, key: &str, value: &T) -> io::Result<(
 }
 
 pub(crate) fn encode<T: Serialize>(value: &T) -> io::Result<Vec<u8>> {
-    postcard::to_stdvec(value).map_err(io::Error::other)
+    postcard::to_vec(value).map_err(io::Error::other)
 }
 
 pub(crate) fn decode<T: DeserializeOwned>(bytes: &[u8]) -> io::Result<T> {

@@ -83,7 +83,7 @@ impl KeyCheck {
         }
         let after = match self.written(slot) {
             // A write counts even if it leaves the value unchanged, because it overwrites earlier writes.
-            Some(value) => Some(value).filter(|_| !step.unused),
+            Some(value) => (!step.unused).then_some(value),
             None => self.table.change(action, configuration.value)?,
         };
         if let Some(after) = after.filter(|after| self.table.gives(action, after.bit(), output)) {

@@ -79,7 +79,7 @@ impl Calculation {
 /// Both ends run the same program, so the format needs no names of fields. The code that reads JSON would be several
 /// times as large for each type, and every visitor downloads it.
 pub(crate) fn encode(value: &impl Serialize) -> String {
-    Base64UrlUnpadded::encode_string(&postcard::to_allocvec(value).expect("plain data"))
+    Base64UrlUnpadded::encode_string(&postcard::to_vec(value).expect("plain data"))
 }
 
 /// Reads a text of [`encode`]. `None` for the empty message that reports a failure.
