@@ -4,7 +4,7 @@ export interface Socket {
   readonly readyState: number;
   readonly bufferedAmount: number;
   /** With a secret, it also gets texts. */
-  send(message: Uint8Array): void;
+  send(message: Uint8Array<ArrayBuffer>): void;
   close(): void;
   /** Closes the connection without waiting for the other side. */
   terminate?(): void;

@@ -15,7 +15,7 @@ import { handshake } from "./handshake.js";
  * @property {number} began
  * @property {number} pause
  * @property {number} unheard The time of the first message without a receipt, or `Infinity`.
- * @property {Uint8Array[]} waiting
+ * @property {Uint8Array<ArrayBuffer>[]} waiting
  */
 
 const OPEN = 1;
@@ -171,7 +171,8 @@ export function webSocketTransport(options) {
 
   return {
     accept,
-    send(to, message) {
+    // A WebSocket takes no shared memory, which a node never uses.
+    send(to, /** @type {Uint8Array<ArrayBuffer>} */ message) {
       const [url, now] = [peers[to], performance.now()];
       if (isClosed) return;
       if (!url) throw invalid(`peers has no URL for server ${to}`, to);
