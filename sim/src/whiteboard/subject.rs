@@ -47,8 +47,15 @@ impl Board {
     /// Returns the questions for a heading. The other sentences around the logs are in `unused`.
     #[must_use]
     pub fn asks(&self) -> Option<String> {
-        let questions = Vec::from_iter(self.sentences().filter(|sentence| asks(sentence)));
+        let sentences = self.questions().into_iter().map(|question| question.sentence);
+        let questions = Vec::from_iter(sentences.filter(|sentence| asks(sentence)));
         (!questions.is_empty()).then(|| questions.join(" "))
+    }
+
+    /// Whether the text has a question, or a task such as "List the servers that can win."
+    #[must_use]
+    pub fn has_question(&self) -> bool {
+        !self.questions().is_empty()
     }
 
     /// Returns the property of entries in the first question that names one.

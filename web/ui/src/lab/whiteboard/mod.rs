@@ -155,7 +155,7 @@ fn board(
             id={BOARD}
             {class}
             style={format!("--letters:{}", votes::upright_letters(shown))}
-            aria-label="Logs and answers"
+            aria-label="Logs and votes"
             tabindex="-1"
         >
             { situation::unused(shown) }

@@ -1,10 +1,11 @@
 //! The prose that the whiteboard hasn't used, and the buttons that state what it says about crashes and leaders.
 
+use raftarium_sim::whiteboard::prediction::Topic;
 use raftarium_sim::whiteboard::{Role, ServerAnswer, Status};
 use yew::prelude::*;
 
 use super::shown::Shown;
-use crate::state::lab::whiteboard::BoardAction;
+use crate::state::lab::whiteboard::{BoardAction, Chosen, Question};
 
 /// Returns the text that no answer takes into account. It is no mistake, so it has no colour.
 pub(super) fn unused(shown: &Shown) -> Html {
@@ -43,7 +44,13 @@ fn row(shown: &Shown, title: &'static str, role: Role) -> Html {
         let onclick = if shown.is_start() {
             shown.on_current([BoardAction::Mark(position, status(role, is_marked))])
         } else {
-            shown.on_insert(format!("{} {}", server.name, if is_marked { "restarts" } else { "crashes" }))
+            // The new step can come after the question, so the open answer is selected first.
+            let question = if shown.topic() == Some(Topic::Election) { Question::Election } else { Question::Entry };
+            let line = format!("{} {}", server.name, if is_marked { "restarts" } else { "crashes" });
+            shown.on_current([
+                BoardAction::Choose(Chosen { question: Some(question), ..shown.chosen() }),
+                BoardAction::Insert(shown.answer().map_or(0, |answer| answer.step), line),
+            ])
         };
         html! {
             <button type="button" aria-pressed={is_marked.to_string()} aria-label={format!("{title}: {}", server.name)} {onclick}>

@@ -15,7 +15,7 @@ pub(crate) struct Prediction {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Phase {
-    /// The steps play. A board without steps asks at once.
+    /// The steps play. After a line that is no step, the board asks at once.
     #[default]
     Steps,
     Asking,
@@ -41,14 +41,18 @@ impl Editor {
 
     /// Whether the board has a question whose answer the class hasn't seen yet.
     pub(crate) fn hides_answer(&self) -> bool {
-        matches!(self.phase(), Some(Phase::Steps | Phase::Asking))
-            && self.error.is_none()
-            && self.board.asks().is_some()
+        matches!(self.phase(), Some(Phase::Steps | Phase::Asking)) && self.error.is_none() && self.board.has_question()
     }
 
     /// Whether the class is thinking about the question, so that the next press shows the answer.
     pub(crate) fn is_asking(&self) -> bool {
-        self.hides_answer() && self.is_at_end() && (self.phase() == Some(Phase::Asking) || self.is_at_start())
+        self.hides_answer() && self.is_at_end() && (self.phase() == Some(Phase::Asking) || !self.shows_step())
+    }
+
+    /// Whether the displayed line does something. Otherwise, it is the start, a note or the question itself.
+    fn shows_step(&self) -> bool {
+        let line = self.draft.step.checked_sub(1).and_then(|place| self.board.lines.get(place));
+        line.is_some_and(|line| !line.text.is_empty())
     }
 
     /// Whether the displayed step is the one at which the class has got its answer.
@@ -87,9 +91,12 @@ impl Editor {
     pub(super) fn present_previous(&mut self) {
         if self.has_just_revealed() {
             self.enter_phase(Phase::Asking);
-        } else if self.is_asking() {
+        } else if self.is_asking() && self.shows_step() {
             self.enter_phase(Phase::Steps);
         } else {
+            if self.hides_answer() {
+                self.enter_phase(Phase::Steps);
+            }
             self.back();
         }
     }

@@ -10,6 +10,7 @@ use crate::addresses::Route;
 use crate::fixture::{after, at, crash, in_static, open_tour, released, start};
 use crate::progress::path::{ATTACK_MINUTES, LESSON_MINUTES, QUESTION_MINUTES};
 use crate::results::Given;
+use crate::state::lab::whiteboard::Extent;
 use crate::state::learn::attack::{AttackAction, OpenedLevel};
 use crate::state::learn::lesson::{Turn, time_for};
 use crate::state::learn::practice::PracticeAction;
@@ -265,6 +266,37 @@ fn a_board_with_a_question_shows_its_answer_before_the_lecture_goes_on() {
     let plain = act(revealed, LectureAction::Next);
     assert!(!editor(&proof).hides_answer() && !editor(&plain).hides_answer() && plain.steps_of_part().is_last);
     assert_eq!(plain.lectures.answers.result(&plain.lectures.published().expect("a lecture")).answers, []);
+}
+
+#[test]
+fn a_question_is_asked_after_the_steps_wherever_it_stands() {
+    let logs = "S1: 1 1 leader\nS2: 1\nS3: 1 1";
+    let cases = [
+        (format!("Who can win?\n{logs}\nS1 crashes"), 2),
+        (format!("{logs}\nS1 crashes\nWho can win?"), 2),
+        (format!("List all servers that can become leader.\n{logs}"), 0),
+    ];
+    let is_asking = |state: &State| state.whiteboard().is_some_and(|editor| editor.is_asking());
+    let press = |state, action: BoardAction| {
+        // The page reports that each of these steps has one move.
+        let state = act(state, action);
+        let step = state.whiteboard().map_or(0, |editor| editor.draft.step);
+        act(state, BoardAction::Measured(Extent { step, moves: 1, is_impossible: false }))
+    };
+
+    for (text, presses) in cases {
+        let mut state = act(opened(&json!([{ "whiteboard": text }])), LectureAction::Next);
+        for _ in 0..presses {
+            assert!(!is_asking(&state), "{text}");
+            state = press(state, BoardAction::Next);
+        }
+        assert!(is_asking(&state), "{text}");
+
+        for _ in 0..presses {
+            state = press(state, BoardAction::Back);
+        }
+        assert!(state.steps_of_part().is_first, "{text}");
+    }
 }
 
 #[test]
