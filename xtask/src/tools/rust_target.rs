@@ -10,7 +10,7 @@ use crate::{process, say};
 /// The target of the page and the npm package.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 /// A target without `std`, to check `no_std` crates.
-pub(crate) const BARE: &str = "wasm32v1-none";
+pub(crate) const BARE: &str = "x86_64-unknown-none";
 
 /// Installs the standard library for `target` if it is missing.
 pub(super) fn find_or_install(target: &str) -> Result<()> {
