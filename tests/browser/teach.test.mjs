@@ -69,7 +69,7 @@ test("a teacher makes, changes and presents a lecture, and collects three result
     await projector.keyboard.press(key);
     await projector.getByText(text).first().waitFor();
   };
-  for (const text of ["Part 1 of 3", "It is.", "Part 2 of 3", "What is safe?", "Part 3 of 3", "Two of three have it.", "That was the lecture"]) await click("PageDown", text);
+  for (const text of ["Part 1 of 3", "It is.", "Part 2 of 3", "can win now", "Part 3 of 3", "Two of three have it.", "That was the lecture"]) await click("PageDown", text);
   for (const text of ["Part 3 of 3", "Part 2 of 3", "Part 1 of 3", "3 parts, 14 minutes"]) await click("PageUp", text);
 
   const results = [];
@@ -194,7 +194,7 @@ test("a presented whiteboard has large logs and step text, and small cards", asy
 
   for (const size of [{ width: 1280, height: 720 }, { width: 1920, height: 1080 }]) {
     await page.setViewportSize(size);
-    for (const selector of [".log-frame .cell", ".told p"]) {
+    for (const selector of [".log-frame .cell", ".told > p:last-of-type"]) {
       await eventually(`${selector} is large and in sight at ${size.width} px`, async () => {
         const [shown, card] = [await measure(selector), await measure(".step-bar .position")];
         return shown.type > 1 / 40 && shown.type > 1.3 * card.type && shown.bottom <= 1;

@@ -80,7 +80,18 @@ test("on a projector, the steps come before the question about entries", async (
   assert.equal(await page.locator(".log-frame .cell.committed").count(), 0);
   await board.cell("S3", 8).click();
   await board.press("Show the answer");
-  await board.answer("What is committed?").getByText(/entries 1 to 7 are committed/).waitFor();
+  await board.answer("What is committed?").getByText(/entries 1 to 7 are committed/i).waitFor();
   await board.table.getByRole("button", { name: /^S1 index 8,.*wrongly marked$/ }).waitFor();
   assert.ok((await page.locator(".log-frame .cell.committed").count()) > 0);
+});
+
+test("a projector says when it can't read a text, and when it has no answer", async (t) => {
+  const { page, board } = await openBoard(visit, t, { address: "?view=present#whiteboard" });
+  await board.paste(`Which entries are missing?\n${LOGS}`);
+  await page.getByRole("heading", { name: "Which entries are missing?" }).waitFor();
+  await board.press("Show the answer");
+  await board.isInSight(page.getByText("The whiteboard has no answer to this question."));
+
+  await board.paste("S1: 1 1\nS2: 1\nS3: 1 1 unavailable");
+  await board.isInSight(page.getByRole("alert").getByText(/^Line 3: /));
 });

@@ -126,7 +126,7 @@ test("each step shows its fates and votes, until the visitor changes the run", a
 
 test("a question without steps gets its verdict", async () => {
   const page = await open('<raft-cluster whiteboard="on-a-majority"></raft-cluster>');
-  assert.match(await said(page), /\? With all five servers running and no leader marked, entry 2 of term 2 is on a majority, and can still be lost\.$/);
+  assert.match(await said(page), /\? Entry 2 of term 2 is on a majority, and can still be lost\. This holds with all five servers running and no leader marked\.$/);
 });
 
 test("an introduction is shown, and the verdict states its own situation", async () => {

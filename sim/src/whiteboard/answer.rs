@@ -19,7 +19,7 @@ pub struct Answer {
     /// The prose that the whiteboard doesn't interpret. Compare it with `situation`.
     #[serde(default)]
     pub unused: Vec<Unused>,
-    /// The words with which the headlines about elections and entries begin, such as "With all five servers running". They go
+    /// The situation that the headlines about elections and entries state, such as "With all five servers running". They go
     /// on with the partition or the leader. Empty if the text has no prose, because nothing can then contradict the logs.
     #[serde(default)]
     pub situation: String,

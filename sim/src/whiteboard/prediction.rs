@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 use super::answer::{Answer, EntryAnswer};
 use super::subject::Question;
 use super::{Property, Subject, Whiteboard};
-use crate::notation::Pick;
 use crate::outlook::Fate;
+use crate::pictures::notation::Pick;
 
 /// One of the answers that a board can show.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,6 +67,8 @@ impl Asked {
             Subject::Entry(entry) => Self { entry: Some(entry), ..about(Topic::Entries) },
             // A story is asked about its end, although the same words would ask about the logs before its first step.
             Subject::Entries | Subject::AbsentEntry if whiteboard.awaits_story() => about(Topic::Steps),
+            // "Which entries are missing?" is about entries, but not about any of our answers.
+            Subject::Entries if whiteboard.board.asked_property().is_none() => Self::default(),
             Subject::Entries => Self { choices: entries(whiteboard, answer), ..about(Topic::Entries) },
             Subject::AbsentEntry => about(Topic::Entries),
             Subject::Origin => about(Topic::Origin),

@@ -20,19 +20,32 @@ pub(super) struct Situation<'a> {
     step: usize,
 }
 
-/// The words before the comma of a headline. They can be empty.
+/// The situation in a headline.
 #[derive(Default)]
-pub(super) struct Preface(String);
+pub(super) struct Preface {
+    /// As in "with all five servers running". Empty on a board without prose.
+    words: String,
+    /// The situation comes first, unless the only prose is a question, which gets its answer first.
+    comes_first: bool,
+}
 
 impl Preface {
     /// Returns a headline whose statement begins with a name, which keeps its case.
     pub(super) fn before_name(&self, statement: &str) -> String {
-        if self.0.is_empty() { statement.into() } else { format!("{}, {statement}", self.0) }
+        match &*self.words {
+            "" => statement.into(),
+            words if self.comes_first => format!("{}, {statement}", capitalized(words)),
+            words => format!("{statement} This holds {words}."),
+        }
     }
 
     /// Returns a headline whose statement begins with an ordinary word in lower case.
     pub(super) fn before_word(&self, statement: &str) -> String {
-        if self.0.is_empty() { capitalized(statement) } else { self.before_name(statement) }
+        if self.comes_first && !self.words.is_empty() {
+            self.before_name(statement)
+        } else {
+            self.before_name(&capitalized(statement))
+        }
     }
 }
 
@@ -66,9 +79,9 @@ impl<'a> Situation<'a> {
         Self { board, states, step }
     }
 
-    /// Returns the words with which the prefaces begin: the step, and the servers that run.
+    /// Returns the words that all situations share: the step, and the servers that run.
     pub(super) fn phrase(&self) -> String {
-        self.preface("").0
+        capitalized(&self.preface("").words)
     }
 
     /// Returns the preface for a verdict on an election, which also depends on the network.
@@ -100,11 +113,12 @@ impl<'a> Situation<'a> {
     }
 
     fn preface(&self, further: &str) -> Preface {
-        Preface(match self.step {
+        let words = match self.step {
             _ if !self.board.has_prose() => String::new(),
-            step if self.has_played() => format!("After step {step}, with {}{further}", self.running()),
-            _ => format!("With {}{further}", self.running()),
-        })
+            step if self.has_played() => format!("after step {step}, with {}{further}", self.running()),
+            _ => format!("with {}{further}", self.running()),
+        };
+        Preface { words, comes_first: !self.board.unused.is_empty() || self.board.asks().is_none() }
     }
 
     fn has_played(&self) -> bool {

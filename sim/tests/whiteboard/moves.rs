@@ -108,6 +108,16 @@ fn a_repair_deletes_in_one_move_and_appends_in_the_next() {
 }
 
 #[test]
+fn a_commit_is_told_also_if_the_leader_does_not_know_it() {
+    let text = "S1: 1 2 2 leader\nS2: 1 2 2\nS3: 1 2\nS4: 1\nS5: 1\nS1 replicates to S3";
+    let whiteboard = whiteboard(text);
+    assert_eq!(whiteboard.answer().servers[0].state.commit.0, 0);
+
+    let last = whiteboard.moves().pop().expect("a move").sentence;
+    assert!(last.contains("entry 3 of S1’s own term, so it is committed"), "{last}");
+}
+
+#[test]
 fn an_election_shows_each_answer_also_if_it_is_impossible() {
     let (yes, no) = (Some(true), Some(false));
     let cases = [

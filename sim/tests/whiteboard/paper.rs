@@ -32,7 +32,7 @@ fn in_figure_6_the_entries_up_to_7_are_committed() {
     let answer = played(&format!("Is entry 7 committed?\n{FIGURE_6}"));
     assert_eq!(
         answer.verdict,
-        "With all five servers running and S1 leading, entry 7 of term 3 is committed, and safe."
+        "Entry 7 of term 3 is committed, and safe. This holds with all five servers running and S1 leading."
     );
 
     let committed = Vec::from_iter(answer.entries.iter().filter(|entry| entry.committed).map(|entry| entry.index.0));
@@ -40,7 +40,7 @@ fn in_figure_6_the_entries_up_to_7_are_committed() {
     assert!(is_known_as_uncommitted(entry(&answer, 8, 3)));
 
     let all = played(&format!("{FIGURE_6}\n1. Which entries are committed?\n2. Who has entry 8?"));
-    assert!(all.verdict.ends_with(", entries 1 to 7 are committed. No other entry is committed."), "{}", all.verdict);
+    assert!(all.verdict.starts_with("Entries 1 to 7 are committed. No other entry is committed."), "{}", all.verdict);
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn in_figure_7_the_extra_entries_are_uncommitted_and_the_logs_cannot_tell_about_
 fn in_figure_8_only_the_ending_e_commits_entry_2() {
     let c = played(&format!("Is entry 2 of term 2 committed?\n{FIGURE_8_C}"));
     assert!(is_known_as_uncommitted(entry(&c, 2, 2)) && entry(&c, 2, 2).fate == Fate::Open);
-    assert!(c.verdict.contains("entry 2 of term 2 is not committed"), "{}", c.verdict);
+    assert!(c.verdict.contains("Entry 2 of term 2 is not committed"), "{}", c.verdict);
 
     let e = played(FIGURE_8_E);
     assert!([(1, 1), (2, 2), (3, 4)].into_iter().all(|(index, term)| entry(&e, index, term).committed));
@@ -129,7 +129,7 @@ fn a_deposed_leader_does_not_hide_the_commit_of_its_successor() {
 fn stated_terms_tell_as_much_as_a_stated_leader() {
     let logs = "S1: 1 2 4 term 4\nS2: 1 2 4 term 4\nS3: 1 2 4 term 4\nS4: 1 term 4\nS5: 1 3 term 4";
     let answer = played(&format!("What is the commitIndex?\n{logs}"));
-    assert!(answer.verdict.contains("entries 1 to 3 are committed."), "{}", answer.verdict);
+    assert!(answer.verdict.contains("Entries 1 to 3 are committed."), "{}", answer.verdict);
 }
 
 #[test]

@@ -23,6 +23,7 @@ fn a_question_selects_its_answer_and_its_choices() {
     let led = FIGURE_6.replacen('\n', " leader\n", 1);
     let cases = [
         ("", LOGS, None, ""),
+        ("Which entries are missing?", LOGS, None, ""),
         ("Who can win?", LOGS, Some(Topic::Election), "yyyny"),
         ("Can S4 win?", LOGS, Some(Topic::Election), ""),
         ("Which entries are safe?", LOGS, Some(Topic::Entries), "ynnn"),

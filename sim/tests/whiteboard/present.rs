@@ -16,7 +16,7 @@ fn crashed_servers_vote_only_after_a_restart() {
     let text = "Why is there no leader?\nS1: 1 crashed\nS2: 1 crashed\nS3: 1";
     let answer = played(text);
 
-    assert_eq!(answer.verdict, "With S1 and S2 crashed, nobody can win now: 1 of 3 servers is running.");
+    assert_eq!(answer.verdict, "Nobody can win now: 1 of 3 servers is running. This holds with S1 and S2 crashed.");
     assert_eq!(stances(&answer, 2), [Crashed, Crashed, Grants]);
     assert!(answer.can_win_now.is_empty());
     assert_eq!(read(text).expect("a board").election(), answer.election);

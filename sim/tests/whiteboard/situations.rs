@@ -105,15 +105,15 @@ fn prose_changes_no_answer_and_each_verdict_states_its_situation(part: Part) {
         headlines.push(&answer.election.headline);
         headlines.extend(answer.servers.iter().map(|server| server.headline.as_str()));
         headlines.extend(answer.entries.iter().map(|entry| entry.headline.as_str()));
-        assert!(headlines.iter().all(|headline| headline.starts_with(&answer.situation)), "{case}\n{headlines:#?}");
+        assert!(headlines.iter().all(|headline| states_situation(headline, &answer)), "{case}\n{headlines:#?}");
 
-        let situation = match whiteboard.asked(&answer) {
-            Subject::Origin => "in a cluster of",
-            Subject::Steps => "The steps begin with",
-            Subject::AbsentEntry => "No log shows",
-            _ => &answer.situation,
+        let is_stated = match whiteboard.asked(&answer) {
+            Subject::Origin => answer.verdict.contains("in a cluster of"),
+            Subject::Steps => answer.verdict.contains("The steps begin with"),
+            Subject::AbsentEntry => answer.verdict.contains("No log shows"),
+            _ => states_situation(&answer.verdict, &answer),
         };
-        assert!(answer.verdict.contains(situation), "{case}\n{}", answer.verdict);
+        assert!(is_stated, "{case}\n{}", answer.verdict);
     }
 }
 test_in_two_parts!(prose_changes_no_answer_and_each_verdict_states_its_situation);
@@ -154,6 +154,13 @@ fn a_mark_changes_one_status_and_keeps_the_other_lines(part: Part) {
 }
 test_in_two_parts!(a_mark_changes_one_status_and_keeps_the_other_lines);
 
+/// Whether a headline has the situation: at its start beside unused text, and otherwise also after the answer.
+fn states_situation(headline: &str, answer: &Answer) -> bool {
+    let Some((first, rest)) = answer.situation.split_at_checked(1) else { return false };
+    let at_end = format!(" This holds {}{rest}", first.to_lowercase());
+    headline.starts_with(&answer.situation) || answer.unused.is_empty() && headline.contains(&at_end)
+}
+
 #[test]
 fn a_mark_reads_as_if_the_author_had_written_it() {
     for (text, status, marked) in [
@@ -189,8 +196,11 @@ fn exercises_get_the_right_verdict_after_their_clicks() {
         }
 
         let (first, answer) = (Whiteboard::new(pasted).answer(), whiteboard(&marked).answer());
-        let is_honest = clicks.is_empty() || !first.situation.is_empty() && first.verdict.starts_with(&first.situation);
-        if !is_honest || !answer.unread.is_empty() || !answer.verdict.contains(words.trim_end()) {
+        let is_honest = clicks.is_empty() || states_situation(&first.verdict, &first);
+        if !is_honest
+            || !answer.unread.is_empty()
+            || !answer.verdict.to_lowercase().contains(&words.trim_end().to_lowercase())
+        {
             wrong.push(format!("{text}\nFirst: {}\nThen: {}\n{:?}", first.verdict, answer.verdict, answer.unread));
         }
     }
@@ -199,7 +209,7 @@ fn exercises_get_the_right_verdict_after_their_clicks() {
 
 #[test]
 fn a_headline_names_the_facts_on_which_it_depends() {
-    let logs = "Why?\nS1: 1 2\nS2: 1 2\nS3: 1";
+    let logs = "Think.\nS1: 1 2\nS2: 1 2\nS3: 1";
     for (more, election, entries) in [
         ("", "With all three servers running and connected,", "With all three servers running and no leader marked,"),
         ("S3 is down\nS1 leads", "With S3 crashed and the others connected,", "With S3 crashed and S1 leading,"),
@@ -261,8 +271,8 @@ fn a_copy_answers_each_part_of_an_exercise() {
     let parts = "(a) Which entries are committed?\n(b) Which entries can be overwritten?\n(c) Can S3 win?";
     let text = whiteboard(&format!("S1: 1 3 3 leader\nS2: 1 3\nS3: 1 2\n{parts}")).write(Subject::Asked, Form::Plain);
 
-    let places =
-        ["entries 1 to 2 are committed", "entry 3 of term 3 can be lost", "S3 can't win"].map(|it| text.find(it));
+    let places = ["entries 1 to 2 are committed", "entry 3 of term 3 can be lost", "s3 can't win"]
+        .map(|it| text.to_lowercase().find(it));
     assert!(places[0].is_some() && places.is_sorted(), "{text}");
 }
 

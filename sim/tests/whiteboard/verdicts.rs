@@ -41,28 +41,33 @@ fn a_state_in_parentheses_is_read_or_contradicted_by_the_headline() {
 
 #[test]
 fn a_condition_in_the_question_changes_no_answer() {
-    for question in ["Can S3 win if S1 and S2 are down?", "If S1 is gone, can S3 win?", "We unplugged S1. Can S3 win?"]
-    {
+    for question in ["Can S3 win if S1 and S2 are down?", "If S1 is gone, can S3 win?"] {
         let said = verdict(&format!("{question};S1: 1;S2: 1;S3: 1"));
-        assert_eq!(said, "With all three servers running and connected, S3 can win: it gets 3 of 3 votes.");
+        assert_eq!(said, "S3 can win: it gets 3 of 3 votes. This holds with all three servers running and connected.");
     }
+
+    let said = verdict("We unplugged S1. Can S3 win?;S1: 1;S2: 1;S3: 1");
+    assert_eq!(said, "With all three servers running and connected, S3 can win: it gets 3 of 3 votes.");
 }
 
 #[test]
 fn a_verdict_names_the_logs_that_it_assumes() {
     let text = copied("Can entry 2 be lost?;S1: 1 2;S2: unknown;S3: unknown");
-    assert!(text.contains(", entry 2 of term 2 can be lost if the unknown logs are empty."), "{text}");
+    assert!(text.contains("Entry 2 of term 2 can be lost if the unknown logs are empty."), "{text}");
     assert!(!text.contains("not committed"), "{text}");
 
     let said = verdict("Who can win?;5 servers;S1: 1;S2: 1;S3: 1");
-    assert!(said.contains(", S1, S2 and S3 can win. This assumes an empty log for S4 and S5"), "{said}");
+    assert!(
+        said.starts_with("S1, S2 and S3 can win.") && said.contains("This assumes an empty log for S4 and S5"),
+        "{said}"
+    );
 }
 
 #[test]
 fn a_question_about_one_entry_gets_no_verdict_about_another() {
     for (question, words) in [
-        ("Is x=1 committed?", "entry 1 of term 1 is committed"),
-        ("Can we commit x = 2?", "entry 2 of term 1 is not committed"),
+        ("Is x=1 committed?", "Entry 1 of term 1 is committed"),
+        ("Can we commit x = 2?", "Entry 2 of term 1 is not committed"),
         ("Is x=12 committed?", "No log shows an entry with “x=12”."),
         ("Is entry 7 safe?", "No log shows entry 7."),
         ("Is entry 2 of term 3 safe?", "No log shows entry 2 of term 3."),

@@ -32,7 +32,7 @@ impl Whiteboard {
     ///
     /// let board = read("Who can win?\nS1: 1 crashed\nS2: 1 crashed\nS3: 1")?;
     /// let text = Whiteboard::new(board).write(Subject::Asked, Form::Plain);
-    /// assert!(text.starts_with("With S1 and S2 crashed, nobody can win now"));
+    /// assert!(text.starts_with("Nobody can win now"));
     /// # Ok::<(), raftarium_sim::whiteboard::ReadError>(())
     /// ```
     #[must_use]

@@ -294,7 +294,7 @@ impl Replication<'_> {
     /// Adds the consequence for the leader, if there is one.
     fn end(mut self) -> Vec<Move> {
         let leader = position(self.leader);
-        let Some(sentence) = self.consequence() else { return self.film.moves };
+        let Some(sentence) = self.consequence().or_else(|| self.unnoticed_commit()) else { return self.film.moves };
 
         self.settle();
         let mut flights = Vec::new();
@@ -348,6 +348,20 @@ impl Replication<'_> {
                 )
             }
             _ => effect.text(names),
+        })
+    }
+
+    /// Words a commit that the leader doesn't know yet, because some copies were there before the step.
+    fn unnoticed_commit(&self) -> Option<String> {
+        let (before, after) = (&self.setting.before[position(self.leader)], &self.setting.after[position(self.leader)]);
+        let (old, new) = before.log.iter().zip(&after.log).rfind(|(_, new)| new.is_committed)?;
+        let leader = self.setting.names.of(self.leader);
+        (!old.is_committed && new.index > after.commit && new.term == after.term).then(|| {
+            format!(
+                "A majority has entry {} of {leader}’s own term, so it is committed. {leader} doesn’t know that yet, because it \
+                 hasn’t heard of all copies.",
+                new.index
+            )
         })
     }
 

@@ -22,8 +22,13 @@ pub(super) fn answers(shown: &Shown, onspot: &Callback<Option<Spot>>) -> Html {
     let topics = Vec::from_iter(topics.into_iter().filter(|topic| *topic != Topic::Steps || is_story));
     let open = shown.topic().filter(|topic| topics.contains(topic));
 
+    let is_unanswered = board.asks().is_some() && shown.asked().is_some_and(|asked| asked.topic.is_none());
+
     html! {
         <div class="answers">
+            if is_unanswered && open.is_none() {
+                <p class="unanswered">{ "The whiteboard has no answer to this question. It can answer these:" }</p>
+            }
             <div class="segments topics" role="group" aria-label="Questions">
                 { for topics.iter().map(|topic| button(shown, *topic)) }
             </div>
@@ -92,7 +97,7 @@ fn story(shown: &Shown, answer: &Answer) -> Html {
                 <button type="button" class="button" onclick={to_end}>{ "Go to the last step" }</button>
             </div>
         } else {
-            <p class="headline">{ &answer.verdict }</p>
+            <p class="headline"><span><span class="muted">{ "The result of the steps: " }</span>{ &answer.verdict }</span></p>
         }
     }
 }
@@ -162,8 +167,7 @@ fn absent(shown: &Shown, id: EntryId) -> Html {
     html! {
         <>
             <p class="headline">
-                <span class="box t0 is-doomed" aria-hidden="true"><b>{ id.term.0 }</b></span>
-                <span>{ format!("No server has entry {} of term {} now.", id.index, id.term) }</span>
+                { format!("No server has entry {} of term {} now.", id.index, id.term) }
             </p>
             <div class="buttons">
                 <button type="button" class="button" onclick={shown.on_current([choose_any])}>
@@ -225,7 +229,7 @@ fn origin(shown: &Shown, answer: &Answer) -> Html {
             <p class={classes!("headline", (answer.possible == Some(false)).then_some("impossible"))}>
                 { &answer.origin.headline }
             </p>
-            <p>{ &answer.origin.reason }</p>
+            <p class={classes!((answer.possible == Some(false)).then_some("caveat"))}>{ &answer.origin.reason }</p>
             <div class="buttons">{ history }</div>
         </>
     }

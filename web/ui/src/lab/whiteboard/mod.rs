@@ -38,6 +38,7 @@ use self::shown::Shown;
 use self::solver::{Query, use_reply};
 use self::steps::Steps;
 use self::what_if::{WHAT_IF, WhatIf};
+use crate::browser::shape::shape;
 use crate::browser::{element, focus};
 use crate::common::questions::{AnswerBar, ShownAnswer, Suggestions};
 use crate::picture::logs::Spot;
@@ -100,6 +101,10 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
                         { help::step_forms() }
                     </section>
                 </div>
+                if let Some(error) = editor.error.as_ref().filter(|_| is_unreadable && shape().is_for_others()) {
+                    // These views have no text field, which shows the error elsewhere.
+                    <p class="problem" role="alert">{ error.to_string() }</p>
+                }
                 <div id={RESULTS} class="results" inert={is_unreadable}>
                     if editor.has_only_question() {
                         { only_question(editor) }
@@ -154,7 +159,7 @@ fn board(
         <section
             id={BOARD}
             {class}
-            style={format!("--letters:{}", votes::upright_letters(shown))}
+            style={format!("--letters:{};--servers:{}", votes::upright_letters(shown), shown.servers().len())}
             aria-label="Logs and votes"
             tabindex="-1"
         >

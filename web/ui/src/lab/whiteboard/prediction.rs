@@ -75,7 +75,8 @@ pub(super) fn mark(picture: &mut Picture, shown: &Shown) {
             let Some(tile) = cell.tile.as_mut().filter(|_| is_hidden) else { continue };
             tile.is_chosen = shown.is_asking() && id == shown.asked().and_then(|asked| asked.entry);
             if hides_commits {
-                tile.commitment = Commitment::Unstated;
+                // The dot for a change also marks a new commit.
+                (tile.commitment, tile.has_changed) = (Commitment::Unstated, false);
             }
         }
     }
