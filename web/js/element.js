@@ -1,32 +1,28 @@
 // The custom element <raft-cluster>: a live Raft cluster, a lesson or a whiteboard in any web page.
 
 import { isHidden } from "./element/dom.js";
-import { drawLogs, lastCommitted, lastIndex } from "./element/logs.js";
-import { drawMeter } from "./element/meter.js";
+import { lastCommitted, lastIndex } from "./element/logs.js";
 import { isOn, readOptions } from "./element/options.js";
 import { createPanel } from "./element/panel.js";
 import { Player } from "./element/player.js";
-import { createRing } from "./element/ring.js";
 import { create } from "./element/source.js";
+import { Stage } from "./element/stage.js";
 import { STYLE, withThemes } from "./element/style.js";
 import { findLeader } from "./element/words.js";
 import { init } from "./index.js";
 
 // A page that was in the background continues where it stopped.
 const FRAME_MAX = 100;
-// The longest visible part of the logs. Some lessons compare long logs.
-const COLUMNS = 6;
-const LESSON_COLUMNS = 12;
 const prefersStillness = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 // Node can import this module to render a page, but has no elements.
 const Base = globalThis.HTMLElement ?? class {};
 
 export class RaftCluster extends Base {
-  static observedAttributes = ["servers", "seed", "lesson", "whiteboard", "speed", "theme", "controls", "paused", "beat"];
+  static observedAttributes = ["servers", "seed", "lesson", "whiteboard", "speed", "theme", "controls", "paused", "beat", "show", "words"];
 
   #panel;
-  #ring;
+  #stage;
   #observer;
   #options;
   // The text of the latest start. `#options` can be newer.
@@ -39,10 +35,6 @@ export class RaftCluster extends Base {
   #visible;
   #frame;
   #writes = 0;
-  // The state that the element shows.
-  #view;
-  #story;
-  #hash;
   #isStale;
   #leader;
   // The index of the last committed entry.
@@ -56,7 +48,12 @@ export class RaftCluster extends Base {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(withThemes(STYLE));
     root.adoptedStyleSheets = [sheet];
-    this.#panel = createPanel(root, {
+    this.#stage = new Stage((command) => {
+      this.#attempt((player) => player.dispatch(command));
+      // A lesson rests between its beats, and would not show what the click does.
+      if (this.#options.lesson && this.#player?.changed && !prefersStillness()) this.playing = true;
+    });
+    this.#panel = createPanel(root, this.#stage, {
       play: () => (this.playing = !this.playing),
       stepBack: () => this.#jump((player) => player.stepBack()),
       restart: () => (this.#player?.beats ? this.#jump((player) => player.goTo(0)) : this.#restart()),
@@ -70,11 +67,6 @@ export class RaftCluster extends Base {
         this.#writes += 1;
         this.#attempt((player) => player.write(`${this.#writes}`));
       },
-    });
-    this.#ring = createRing(this.#panel.picture, (command) => {
-      this.#attempt((player) => player.dispatch(command));
-      // A lesson rests between its beats, and would not show what the click does.
-      if (this.#options.lesson && this.#player?.changed && !prefersStillness()) this.playing = true;
     });
     // The browser may still be reading the text of a whiteboard, and a framework may replace it.
     const contents = new MutationObserver(() => {
@@ -109,7 +101,7 @@ export class RaftCluster extends Base {
       this.#replace();
       return;
     }
-    this.#readOptions();
+    this.#readOptions().then(() => /show|words/.test(name) && this.#attempt(() => {}));
     if (name === "paused") this.playing = !isOn(this, name);
     if (name === "beat" && this.#player?.beats) this.#jump((player) => player.choose(after), "beat");
   }
@@ -148,10 +140,10 @@ export class RaftCluster extends Base {
     await null;
     if (this.#start !== start) return;
     for (const source of ["start", "beat", "action"]) this.#panel.showProblem(source);
-    this.#readOptions();
+    const configured = this.#readOptions();
     this.#whiteboard = this.#options.whiteboard;
     try {
-      await init();
+      await Promise.all([init(), configured]);
       const player = new Player(await create(this.#options));
       if (this.#start !== start) {
         player.sim.free();
@@ -180,15 +172,21 @@ export class RaftCluster extends Base {
 
   #free() {
     this.simulation?.free();
-    this.#player = this.#isStale = this.#hash = this.#leader = this.#committed = this.#beat = undefined;
+    this.#player = this.#isStale = this.#leader = this.#committed = this.#beat = undefined;
   }
 
+  // The result resolves once the labels are there.
   #readOptions() {
     this.#options = readOptions(this);
     const { lesson, whiteboard, problem } = this.#options;
     this.#panel.showButtons(Boolean(lesson) || whiteboard !== undefined, isOn(this, "controls") || prefersStillness());
     if (problem) this.#fail(new Error(problem), "options");
     else this.#panel.showProblem("options");
+    this.#panel.showSentence(this.#options.show?.includes("sentence") ?? true);
+    return this.#stage.configure(this.#options).then(
+      () => this.#panel.showProblem("words"),
+      (error) => this.#fail(error, "words"),
+    );
   }
 
   #animate() {
@@ -238,25 +236,10 @@ export class RaftCluster extends Base {
   #draw(player) {
     const { sim, beats, beat, changed, shown } = player;
     this.#isStale = false;
-    // Between two events, only the messages and the timers move. Then the costly view is not necessary.
-    const isNew = sim.hash !== this.#hash || (shown && (beat !== this.#beat || player.rests));
-    if (isNew) {
-      this.#hash = sim.hash;
-      const columns = shown ? undefined : beats ? LESSON_COLUMNS : COLUMNS;
-      this.#view = sim.view({ last: columns });
-      this.#view.servers.forEach((server, place) => Object.assign(server, { name: shown?.names[place] }));
-      this.#readStory(player);
-      this.#ring.update(this.#view);
-      // Terms with two digits don't fit into the narrow columns of a long log.
-      const hasWideTerms = this.#view.servers.some(({ term }) => term > 9);
-      drawLogs(this.#panel.logs, this.#view, shown ?? { columnsMax: hasWideTerms ? COLUMNS : columns });
-      // The whiteboard's answers don't cover a run that the visitor has changed.
-      if (!changed) shown?.annotate(this.#panel.logs, player.rests ? beat : beat - 1);
-    }
-    this.#ring.move(this.#view, sim.now);
-    const { sentence, detail } = this.#story;
+    const isNew = this.#stage.draw(player);
+    const { sentence, detail } = this.#stage.story;
     // The story doesn't know the names of a whiteboard's servers.
-    const own = shown ? { text: "You have changed this run." } : { text: sentence, detail };
+    const own = shown ? { text: this.#stage.label("changed") } : { text: sentence, detail };
     this.#panel.update(beats && !changed ? beats[beat] : own, this.#playing, player);
     if (isNew) this.#report(sim);
     if (beats && beat !== this.#beat) {
@@ -265,22 +248,10 @@ export class RaftCluster extends Base {
     }
   }
 
-  // Adds the client and the words of the messages to the view, and draws the meter.
-  #readStory({ sim, beats, changed, shown }) {
-    const { meter, client, messages } = (this.#story = sim.story());
-    const words = new Map(messages.map(({ packet, text }) => [packet, text]));
-    this.#view.packets = this.#view.packets.filter(({ id, from, to }) => words.has(id) && !(shown && from.type !== to.type)).map((packet) => ({ ...packet, word: words.get(packet.id) }));
-    // The entries of a whiteboard come from no client.
-    this.#view.client = shown ? null : client;
-    // The text of a lesson says itself whom the leader reaches.
-    const isAside = beats && !changed && /reach|group/.test(meter?.counts);
-    drawMeter(this.#panel.meter, isAside ? null : meter, shown?.names);
-  }
-
   // Sends events about changes of the leader and new committed entries.
   #report(sim) {
     const committed = this.#findCommitted(sim);
-    const { id: leader = null, term = null } = findLeader(this.#view) ?? {};
+    const { id: leader = null, term = null } = findLeader(this.#stage.view) ?? {};
     const before = this.#leader;
     this.#leader = `${leader} ${term}`;
     if (before && before !== this.#leader) this.#emit("leaderchange", { leader, term });
@@ -292,10 +263,10 @@ export class RaftCluster extends Base {
     const committed = [];
     const known = this.#committed;
     const max = (servers, read) => Math.max(...servers.map(read));
-    const shown = max(this.#view.servers, lastCommitted);
+    const shown = max(this.#stage.view.servers, lastCommitted);
     if (shown === known) return committed;
     // The view for the picture may lack some of the entries.
-    const last = max(this.#view.servers, lastIndex) - Math.min(shown, known ?? shown) + 1;
+    const last = max(this.#stage.view.servers, lastIndex) - Math.min(shown, known ?? shown) + 1;
     const { servers } = sim.view({ last });
     this.#committed = max(servers, lastCommitted);
     for (const entry of servers.flatMap(({ log }) => log)) {

@@ -1,5 +1,7 @@
 // Reads the attributes of the element.
 
+const PARTS = ["ring", "logs", "data", "roles", "clients", "sentence", "meter"];
+
 // The valid form of each attribute, and a description of it.
 const RULES = {
   servers: [/^[1-9]$/, "1 to 9"],
@@ -10,7 +12,7 @@ const RULES = {
 
 // Returns the valid attributes of `element`. `problem` has a sentence about each invalid one.
 export function readOptions(element) {
-  const options = { servers: 5, lesson: element.getAttribute("lesson"), problem: "" };
+  const options = { servers: 5, lesson: element.getAttribute("lesson"), words: element.getAttribute("words"), problem: "" };
   if (!options.lesson && isOn(element, "whiteboard")) options.whiteboard = readWhiteboard(element);
   for (const name in RULES) {
     const text = element.getAttribute(name);
@@ -20,6 +22,10 @@ export function readOptions(element) {
     if (form.test(text) && value) options[name] = value;
     else options.problem += `${name} is "${text}", but must be ${allowed}. `;
   }
+  const show = element.getAttribute("show")?.match(/[^\s,]+/g);
+  const unknown = show?.find((word) => !PARTS.includes(word));
+  if (unknown) options.problem += `show has the word "${unknown}", but its words must be ${PARTS.slice(0, -1).join(", ")} or ${PARTS.at(-1)}. `;
+  else if (show) options.show = show;
   return options;
 }
 

@@ -1,17 +1,18 @@
-// The parts of the element around the picture: messages, the sentence, the meter and the buttons.
+// The parts of the element around the picture: messages, the sentence and the buttons.
 
 import { isHidden, make, set } from "./dom.js";
-import { position, STEP_KEYS } from "./steps.js";
-
-const CHANGED = "Next and Back return to the lesson.";
+import { STEP_KEYS } from "./steps.js";
 
 // A button with `disabled` would lose the focus at the first and at the last step.
 const isAvailable = (button) => !button.matches("[hidden],[aria-disabled=true]");
 
-// `actions` has a function for each button.
-export function createPanel(root, actions) {
-  const button = (text, action) => {
-    const made = make("button", {}, text);
+// `stage` has the picture and the labels. `actions` has a function for each button.
+export function createPanel(root, stage, actions) {
+  // The key of the label of each button.
+  const keys = new Map();
+  const button = (key, action) => {
+    const made = make("button", {}, stage.label(key));
+    keys.set(made, key);
     made.onclick = () => isAvailable(made) && action();
     return made;
   };
@@ -21,18 +22,15 @@ export function createPanel(root, actions) {
   const detail = make("span", { class: "detail" });
   const sentences = make("span", {}, said, " ", detail);
   const say = make("p", { class: "say" }, sentences);
-  const meter = make("div", { role: "img", hidden: "" });
   const hint = make("small");
-  const picture = make("svg", { viewBox: "0 0 360 310", role: "group", "aria-label": "Raft cluster" });
-  const logs = make("div");
-  const previous = button("Back", actions.previous);
-  const next = button("Next", actions.next);
+  const previous = button("back", actions.previous);
+  const next = button("next", actions.next);
   const count = make("span");
-  const play = button("Play", actions.play);
-  const controls = [play, button("Step back", actions.stepBack), button("Restart", actions.restart)];
-  const write = button("Write", actions.write);
+  const play = button("play", actions.play);
+  const controls = [play, button("step_back", actions.stepBack), button("reset", actions.restart)];
+  const write = button("write", actions.write);
   const bar = make("footer", {}, previous, count, next, write, ...controls, hint);
-  const body = make("div", {}, unread, say, make("main", {}, picture, meter, logs), bar);
+  const body = make("div", {}, unread, say, stage.main, bar);
   const problems = {};
   for (const main of [next, write]) set(main, { class: "main" });
   const showSteps = (hasSteps) => (previous.hidden = count.hidden = next.hidden = !hasSteps);
@@ -49,13 +47,10 @@ export function createPanel(root, actions) {
     event.stopPropagation();
   };
   // A click or a tap leaves the focus where it is, so the keys still turn the slides.
-  picture.onmousedown = bar.onmousedown = (event) => event.preventDefault();
+  bar.onmousedown = (event) => event.preventDefault();
   root.append(problem, body);
 
   return {
-    picture,
-    meter,
-    logs,
     // Shows the problem of one source, or removes it. After a problem of the source `start`, there is no cluster to show.
     showProblem(source, text = "") {
       if (text === (problems[source] ?? "")) return;
@@ -71,6 +66,9 @@ export function createPanel(root, actions) {
     reserve(texts) {
       say.replaceChildren(sentences, ...texts.map((text) => make("span", { "aria-hidden": true }, text)));
     },
+    showSentence(isShown) {
+      say.hidden = !isShown;
+    },
     showButtons(lesson, hasControls) {
       if (!lesson) showSteps(false);
       for (const part of controls) part.hidden = !hasControls;
@@ -79,18 +77,21 @@ export function createPanel(root, actions) {
     // `told` has a `text`, and can have a `detail` that follows it.
     update(told, playing, { beats, beat, finished, changed }) {
       const { text } = told;
+      const { label } = stage;
       // Screen readers read the text again whenever it is set.
       if (said.textContent !== text) said.textContent = text;
       detail.textContent = told.detail ?? "";
-      hint.textContent = beats && changed ? CHANGED : "Click a server to crash it, or a link to cut it.";
+      hint.textContent = label(beats && changed ? "changed_hint" : "click_hint");
       body.className = !beats || changed ? "live" : told.detail ? "introduction" : "";
-      play.textContent = playing ? "Pause" : "Play";
+      keys.set(play, playing ? "pause" : "play");
+      for (const [made, key] of keys) if (made.textContent !== label(key)) made.textContent = label(key);
+      bar.lang = stage.lang ?? "en";
       if (!beats) return;
       const isAtStart = !beat && !changed;
       showSteps(!(isAtStart && finished));
       set(previous, { "aria-disabled": isAtStart });
       set(next, { "aria-disabled": finished });
-      count.textContent = position(beat, beats.length - 1);
+      count.textContent = label(beat ? "position" : "position_start", { step: beat, count: beats.length - 1 });
     },
   };
 }
