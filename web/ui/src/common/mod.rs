@@ -2,6 +2,7 @@
 
 mod clients;
 pub(crate) mod cluster;
+mod figure;
 pub(crate) mod glossary;
 pub(crate) mod header;
 pub(crate) mod library;

@@ -10,6 +10,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
+use super::figure::{self, Captions};
 use crate::addresses::Route;
 use crate::browser::file_kind::{FileKind, START_BYTES};
 use crate::browser::location::for_others;
@@ -51,6 +52,10 @@ pub(crate) fn share(dispatch: &Dispatch) -> Html {
             { drop_item(PANEL, "Copy a link to this moment", None, on_link(copy_link)) }
             { drop_item(PANEL, "Present", None, on_link(present)) }
             { drop_item(PANEL, "Embed in slides", None, on_link(embed)) }
+            if is_lab {
+                { drop_item(PANEL, "Copy as a figure", None, on_link(copy_figure)) }
+                { drop_item(PANEL, "Copy as a figure with captions", None, on_link(copy_figure_with_captions)) }
+            }
             { drop_item(PANEL, "Save as…", save_key, on(dispatch, PanelAction::ShowSaving(true))) }
             { open_file(dispatch, PANEL) }
             // The lab leaves the items for teachers to "Learn".
@@ -193,6 +198,28 @@ pub(crate) fn embed(dispatch: &Dispatch, link: &str) {
     let missed = "The frame could not be copied. Allow this page to use the clipboard.";
     let done = with_late_warning(&latest(), "Frame copied. Paste it into the HTML of your slides.");
     copy(dispatch, &frame, &done, missed);
+}
+
+/// Copies the HTML of a `<raft-cluster>` that plays the displayed run.
+pub(crate) fn copy_figure(dispatch: &Dispatch, _link: &str) {
+    copy_html(dispatch, Captions::Ours, "Figure copied. Paste it into the HTML of your page.");
+}
+
+fn copy_figure_with_captions(dispatch: &Dispatch, _link: &str) {
+    copy_html(
+        dispatch,
+        Captions::Editable,
+        "Figure copied. Paste it into your HTML, and write your captions after each “say”.",
+    );
+}
+
+fn copy_html(dispatch: &Dispatch, captions: Captions, done: &str) {
+    match figure::html(&latest(), captions, &for_others("raft-cluster.js")) {
+        Ok(html) => {
+            copy(dispatch, &html, done, "The figure could not be copied. Allow this page to use the clipboard.")
+        }
+        Err(why) => dispatch.emit(NoticeAction::ShowError(About::Command, why).into()),
+    }
 }
 
 pub(crate) fn save_run(dispatch: &Dispatch, state: &State) {

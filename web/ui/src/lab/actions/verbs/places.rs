@@ -34,7 +34,7 @@ enum Go {
     Lecture,
 }
 
-pub(crate) static PLACES: [Destination; 10] = [
+pub(crate) static PLACES: [Destination; 11] = [
     Destination {
         name: "Whiteboard",
         says: "Type or paste logs, and take each step by hand. See who can win, and which entries can be lost.",
@@ -76,6 +76,12 @@ pub(crate) static PLACES: [Destination; 10] = [
         says: "Copy the HTML code of a frame that shows this moment.",
         also: "iframe website blog presentation powerpoint share",
         go: Go::Link(share::embed),
+    },
+    Destination {
+        name: "Copy as a figure",
+        says: "Copy the HTML code of a figure that plays this run in your own page.",
+        also: "article blog element raft-cluster publish author",
+        go: Go::Link(share::copy_figure),
     },
     Destination {
         name: "Share…",
