@@ -56,6 +56,12 @@ export class RaftCluster extends HTMLElement {
   /** The simulated time. Setting it goes forward or back, and draws the current state. */
   now: Milliseconds;
 
+  /**
+   * Returns what the element shows as an SVG picture of the same size, without its controls. Rejects before the event `ready`,
+   * and while the element is hidden.
+   */
+  still(): Promise<Blob>;
+
   addEventListener<Type extends keyof RaftClusterEventMap>(
     type: Type,
     listener: (this: RaftCluster, event: RaftClusterEventMap[Type]) => unknown,

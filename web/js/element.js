@@ -128,6 +128,11 @@ export class RaftCluster extends Base {
     this.#attempt((player) => player.seek(time));
   }
 
+  async still() {
+    if (!this.#player) throw new Error('The figure has no picture yet. Wait for the event "ready".');
+    return (await import("./element/still.js")).drawStill(this, withThemes(STYLE));
+  }
+
   #replace() {
     this.#playing = undefined;
     this.#restart();

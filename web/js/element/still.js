@@ -1,0 +1,99 @@
+// @ts-check
+// Saves what an element shows as an SVG picture. The picture contains the element's own tree and style sheet, so it needs
+// no second renderer, and still follows the reader's theme.
+
+const SVG = "http://www.w3.org/2000/svg";
+
+/** The styles of the element itself that a page usually sets. The colours stay with the theme. */
+const OWN_STYLES = ["font-family", "font-size", "font-weight", "line-height", "padding", "border", "border-radius"];
+
+/**
+ * A picture has no motion and no controls. The controls keep their room, so the live figure has the same size. A picture also
+ * counts as a screen without a mouse, which would show all links so that a finger can cut them.
+ */
+const STILL = "*{animation:none!important;transition:none!important}footer{visibility:hidden}:not(.used,.cut)>.wire{stroke:none}";
+
+/**
+ * @param {HTMLElement} element
+ * @param {string} style The text of the element's style sheet.
+ * @returns {Blob}
+ */
+export function drawStill(element, style) {
+  // Unlike the bounding box, these sizes ignore the scale of a slide deck.
+  const { offsetWidth: width, offsetHeight: height, shadowRoot } = element;
+  if (!shadowRoot || !width || !height) throw new Error("The figure has no size. Show it before you save its picture.");
+
+  const host = document.createElement("div");
+  for (const name of ["theme", "show", "hide-logs", "lang"]) {
+    const value = element.getAttribute(name);
+    if (value !== null) host.setAttribute(name, value);
+  }
+  host.className = "host";
+  host.style.cssText = `${ownStyles(element, shadowRoot)}width:${width}px;height:${height}px;overflow:hidden`;
+  host.append(...Array.from(shadowRoot.children, (child) => child.cloneNode(true)));
+
+  const sheet = document.createElementNS(SVG, "style");
+  sheet.textContent = withoutShadow(style + STILL + partStyles(element));
+  const title = document.createElementNS(SVG, "title");
+  title.textContent = shadowRoot.querySelector("[role=status]")?.textContent ?? "";
+  const frame = document.createElementNS(SVG, "foreignObject");
+  frame.append(host);
+
+  const picture = document.createElementNS(SVG, "svg");
+  picture.append(title, sheet, frame);
+  picture.setAttribute("viewBox", `0 0 ${width} ${height}`);
+  for (const box of [picture, frame]) {
+    box.setAttribute("width", `${width}`);
+    box.setAttribute("height", `${height}`);
+  }
+  return new Blob([new XMLSerializer().serializeToString(picture)], { type: "image/svg+xml" });
+}
+
+/**
+ * Rewrites the rules of a shadow tree for the children of `.host`. Nesting keeps them away from the picture's own `<svg>`.
+ *
+ * @param {string} style
+ */
+function withoutShadow(style) {
+  return `:where(.host){${style.replaceAll(":host(", "&.host:is(").replaceAll(":host", "&.host")}}`;
+}
+
+/** Returns the page's styles for the element itself. @param {HTMLElement} element @param {ShadowRoot} root */
+function ownStyles(element, root) {
+  const computed = getComputedStyle(element);
+
+  // A page's own background has one colour, while ours follows the theme.
+  const probe = root.appendChild(document.createElement("span"));
+  probe.style.background = "var(--back)";
+  const isOurs = getComputedStyle(probe).backgroundColor === computed.backgroundColor;
+  probe.remove();
+
+  const names = isOurs ? OWN_STYLES : [...OWN_STYLES, "background-color"];
+  // The line height is a factor, which the computed style has turned into a length.
+  const factor = parseFloat(computed.lineHeight) / parseFloat(computed.fontSize);
+  const valueOf = (/** @type {string} */ name) => (name === "line-height" && factor) || computed.getPropertyValue(name);
+  return names.map((name) => `${name}:${valueOf(name)};`).join("");
+}
+
+/** Returns the page's rules for the parts of this element, such as `raft-cluster::part(sentence)`. @param {HTMLElement} element */
+function partStyles(element) {
+  // The browser doesn't let a script read the style sheets of other sites.
+  const sheets = [...document.styleSheets].filter(({ href }) => !href || new URL(href).origin === location.origin);
+
+  let text = "";
+  for (const rule of sheets.flatMap((sheet) => activeRules(sheet.cssRules))) {
+    for (const [, owner, part] of rule.selectorText.matchAll(/([^,]*)::part\(([\w-]+)\)\s*(?=,|$)/g)) {
+      // A rule for a part wins against the element's own rules.
+      if (element.matches(owner?.trim() || "*")) text += `[part~=${part}]:not(#_){${rule.style.cssText}}`;
+    }
+  }
+  return text;
+}
+
+/** Returns the style rules that apply now. @param {CSSRuleList} rules @returns {CSSStyleRule[]} */
+function activeRules(rules) {
+  return [...rules].flatMap((rule) => {
+    if (rule instanceof CSSMediaRule) return matchMedia(rule.conditionText).matches ? activeRules(rule.cssRules) : [];
+    return rule instanceof CSSStyleRule ? [rule] : [];
+  });
+}
