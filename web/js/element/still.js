@@ -4,8 +4,8 @@
 
 const SVG = "http://www.w3.org/2000/svg";
 
-/** The styles of the element itself that a page usually sets. The colours stay with the theme. */
-const OWN_STYLES = ["font-family", "font-size", "font-weight", "line-height", "padding", "border", "border-radius"];
+/** The exact size of the element, and the styles that a page usually gives it. The colours stay with the theme. */
+const OWN_STYLES = ["width", "height", "box-sizing", "font-family", "font-size", "font-weight", "line-height", "padding", "border", "border-radius"];
 
 /**
  * A picture has no motion and no controls. The controls keep their room, so the live figure has the same size. A picture also
@@ -29,7 +29,7 @@ export function drawStill(element, style) {
     if (value !== null) host.setAttribute(name, value);
   }
   host.className = "host";
-  host.style.cssText = `${ownStyles(element, shadowRoot)}width:${width}px;height:${height}px;overflow:hidden`;
+  host.style.cssText = `${ownStyles(element, shadowRoot)}overflow:hidden`;
   host.append(...Array.from(shadowRoot.children, (child) => child.cloneNode(true)));
 
   const sheet = document.createElementNS(SVG, "style");
