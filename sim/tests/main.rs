@@ -6,6 +6,7 @@ mod beside;
 mod branches;
 mod clients;
 mod compare;
+mod control;
 mod decision;
 mod episodes;
 mod faults;

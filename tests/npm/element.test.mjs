@@ -480,7 +480,7 @@ test("the element stays small, and Node can import it", async (t) => {
       minify: true,
       write: false,
       format: "esm",
-      external: ["./index.js", "../index.js", "../pkg/lessons.js", "./whiteboard.js"],
+      external: ["./index.js", "../index.js", "../pkg/lessons.js", "./whiteboard.js", "./figure.js"],
     });
     const size = outputFiles[0].contents.length;
     t.diagnostic(`${file}: ${size} bytes`);

@@ -81,7 +81,7 @@ test("Next plays a line, and an impossible line is the last beat", async () => {
 
   await next.click();
   await page.getByText("1 of 2").waitFor();
-  assert.match(await said(page), /^S1 has crashed\..* <b>Oh$/);
+  assert.match(await said(page), /^<b>Oh S1 has crashed\./);
   await rested();
 
   await next.click();

@@ -14,13 +14,16 @@ export interface RaftClusterAttributes {
   "hide-logs"?: boolean | "";
   /** The colours. Default: `auto`, which follows the system. */
   theme?: "auto" | "light" | "dark";
-  /** Shows buttons to pause, to step back, to start again, and to write a value. */
-  controls?: boolean | "";
+  /** Shows buttons to pause, to step back, to start again, and to write a value. A value chooses some of them: `write play back restart`. */
+  controls?: boolean | string;
+  /** A run instead of a fresh cluster: a link from the lab's Share or from `toURL()`, or its part from the `#` on. */
+  run?: string;
   /**
    * A lesson instead of a live cluster: a name such as `figure-8`, or the URL of a scenario. The file
-   * `manual/element.md` of this package lists the names.
+   * `manual/element.md` of this package lists the names. Without a value, the scenario is the text of a child
+   * `<script type="application/json">`. Its `say` texts are the captions, and its `ask` is the control.
    */
-  lesson?: string;
+  lesson?: string | boolean;
   /**
    * A whiteboard instead of a live cluster: logs and steps as for `ask`, or the name of one of `whiteboardExamples`. Without
    * a value, the text is the content of the element. Each step and each note is a beat. `lesson` takes precedence.
@@ -32,7 +35,7 @@ export interface RaftClusterAttributes {
 
 /** The events of `<raft-cluster>`. They do not bubble. */
 export interface RaftClusterEventMap {
-  /** The simulation is loaded. */
+  /** The simulation is loaded. Each position of a control has its own simulation, and fires this event again. */
   ready: CustomEvent<{ simulation: Simulation }>;
   /** A server became the leader, or the leader is lost. Then both fields are `null`. */
   leaderchange: CustomEvent<{ leader: ServerId | null; term: number | null }>;
@@ -55,6 +58,14 @@ export class RaftCluster extends HTMLElement {
   playing: boolean;
   /** The simulated time. Setting it goes forward or back, and draws the current state. */
   now: Milliseconds;
+
+  /**
+   * Goes on to the next beat, as the button Next does. A figure with a control plays its positions one after the other.
+   * Returns `false` if there is no further step, so that a slide deck can go on.
+   */
+  next(): boolean;
+  /** Goes back to the previous beat, as the button Back does. Returns `false` if there is none. */
+  back(): boolean;
 
   /**
    * Returns what the element shows as an SVG picture of the same size, without its controls. Rejects before the event `ready`,

@@ -20,7 +20,7 @@ struct Report<'a> {
     failure: Option<FailureReport>,
     /// The answers of a lesson that failed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    failed_answers: Vec<AnswerReport<'a>>,
+    failed_answers: Vec<AnswerReport>,
     /// The broken rules, including those that the scenario breaks on purpose.
     broken: Vec<&'static str>,
     hash: Option<String>,
@@ -37,8 +37,8 @@ struct FailureReport {
 }
 
 #[derive(Serialize)]
-struct AnswerReport<'a> {
-    answer: &'a str,
+struct AnswerReport {
+    answer: String,
     at_us: u64,
     reason: String,
 }
@@ -62,7 +62,7 @@ pub(crate) fn run(loaded: &Loaded, name: &str, format: Format) -> Exit {
 }
 
 /// Prints the outcome of each further scene of a lesson, and the answers that have failed.
-fn tell_answers(lesson: &Scenario, failed: &[AnswerReport<'_>]) {
+fn tell_answers(lesson: &Scenario, failed: &[AnswerReport]) {
     let titles: Vec<&str> = lesson.further_scenes().map(|scene| scene.text.as_str()).collect();
     for title in &titles {
         if failed.iter().all(|report| report.answer != *title) {
@@ -71,7 +71,7 @@ fn tell_answers(lesson: &Scenario, failed: &[AnswerReport<'_>]) {
     }
 
     for AnswerReport { answer, reason, .. } in failed {
-        let kind = if titles.contains(answer) { "scene" } else { "answer" };
+        let kind = if titles.contains(&answer.as_str()) { "scene" } else { "answer" };
         say::line(format_args!("The {kind} “{}” failed: {reason}", text::part(answer)));
     }
 }
@@ -83,11 +83,7 @@ fn timeline(played: &Result<Played, Failure>) -> Option<&Timeline> {
     }
 }
 
-fn report<'a>(
-    loaded: &'a Loaded,
-    played: &Result<Played, Failure>,
-    failed_answers: Vec<AnswerReport<'a>>,
-) -> Report<'a> {
+fn report<'a>(loaded: &'a Loaded, played: &Result<Played, Failure>, failed_answers: Vec<AnswerReport>) -> Report<'a> {
     let failure = played.as_ref().err().map(|failure| FailureReport {
         place: failure.place.to_string(),
         line: Scenario::line(&loaded.text, failure.place),

@@ -6,6 +6,7 @@ const ENGLISH = {
   // The controls.
   play: "Play",
   pause: "Pause",
+  play_again: "Play again",
   write: "Write",
   reset: "Restart",
   step_back: "Step back",
@@ -16,6 +17,9 @@ const ENGLISH = {
   click_hint: "Click a server to crash it, or a link to cut it.",
   changed_hint: "Next and Back return to the lesson.",
   changed: "You have changed this run.",
+  ballot_yes: "{server} votes yes.",
+  ballot_no: "{server} votes no.",
+  ballot_none: "{server} doesn’t answer.",
 
   // The picture.
   cluster: "Raft cluster",

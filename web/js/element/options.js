@@ -2,6 +2,8 @@
 
 const PARTS = ["ring", "logs", "data", "roles", "clients", "sentence", "meter"];
 
+const BUTTONS = ["write", "play", "back", "restart"];
+
 // The valid form of each attribute, and a description of it.
 const RULES = {
   servers: [/^[1-9]$/, "1 to 9"],
@@ -13,6 +15,14 @@ const RULES = {
 // Returns the valid attributes of `element`. `problem` has a sentence about each invalid one.
 export function readOptions(element) {
   const options = { servers: 5, lesson: element.getAttribute("lesson"), words: element.getAttribute("words"), problem: "" };
+  options.run = element.getAttribute("run");
+  const script = element.querySelector("script");
+  // React 18 writes `true` into an attribute without a value.
+  if (/^(true)?$/.test(options.lesson) && !isOn(element, "whiteboard")) {
+    // Errors count the lines from the opening brace.
+    if (script) options.scenario = script.textContent.trim();
+    else if (/^\s*\{/.test(element.textContent)) options.problem += 'The scenario must be inside <script type="application/json">. ';
+  }
   if (!options.lesson && isOn(element, "whiteboard")) options.whiteboard = readWhiteboard(element);
   for (const name in RULES) {
     const text = element.getAttribute(name);
@@ -22,11 +32,25 @@ export function readOptions(element) {
     if (form.test(text) && value) options[name] = value;
     else options.problem += `${name} is "${text}", but must be ${allowed}. `;
   }
-  const show = element.getAttribute("show")?.match(/[^\s,]+/g);
-  const unknown = show?.find((word) => !PARTS.includes(word));
-  if (unknown) options.problem += `show has the word "${unknown}", but its words must be ${PARTS.slice(0, -1).join(", ")} or ${PARTS.at(-1)}. `;
-  else if (show) options.show = show;
+  options.show = readWords(element, "show", PARTS, options);
+  // Frameworks and XHTML give a boolean attribute these values.
+  const isPlain = /^(true|false|controls)$/.test(element.getAttribute("controls"));
+  options.buttons = isPlain ? undefined : readWords(element, "controls", BUTTONS, options);
   return options;
+}
+
+// Returns the words of an attribute, or `undefined` if it has none or a wrong one. Adds a wrong word to `options.problem`.
+function readWords(element, name, allowed, options) {
+  const words = element.getAttribute(name)?.match(/[^\s,]+/g) ?? undefined;
+  const unknown = words?.find((word) => !allowed.includes(word));
+  if (!unknown) return words;
+  options.problem += `${name} has the word "${unknown}", but its words must be ${allowed.slice(0, -1).join(", ")} or ${allowed.at(-1)}. `;
+}
+
+// Returns the part of the contents that is the text of a whiteboard: the element itself, a child, or `null`.
+export function findWhiteboard(element) {
+  const isInContents = !element.getAttribute("lesson") && /^(true)?$/.test(element.getAttribute("whiteboard"));
+  return isInContents ? (element.querySelector("pre, script") ?? element) : null;
 }
 
 // Returns 0.05 for "1/20", and `undefined` if the speed is impossible.
@@ -45,10 +69,7 @@ export const isOn = (element, name) => (element.getAttribute(name) ?? "false") !
  * @param {Element} element
  */
 function readWhiteboard(element) {
-  const value = element.getAttribute("whiteboard");
-  const content = (element.querySelector("pre, script") ?? element).textContent ?? "";
-  // React 18 writes `true` into an attribute without a value.
-  const text = value && value !== "true" ? value : content;
+  const text = findWhiteboard(element)?.textContent ?? element.getAttribute("whiteboard");
 
   // A tab separates cells, so the indentation of the page must go.
   const lines = text.replace(/^\s*\n/, "").trimEnd().split("\n");

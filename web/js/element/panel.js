@@ -6,12 +6,15 @@ import { STEP_KEYS } from "./steps.js";
 // A button with `disabled` would lose the focus at the first and at the last step.
 const isAvailable = (button) => !button.matches("[hidden],[aria-disabled=true]");
 
+// A caption introduces a term in bold.
+const piecesOf = ({ text, pieces }) => pieces?.map(({ words, isBold }) => (isBold ? make("strong", {}, words) : words)) ?? [text];
+
 // `stage` has the picture and the labels. `actions` has a function for each button.
 export function createPanel(root, stage, actions) {
   // The key of the label of each button.
   const keys = new Map();
   const button = (key, action) => {
-    const made = make("button", {}, stage.label(key));
+    const made = make("button", { part: "button" }, stage.label(key));
     keys.set(made, key);
     made.onclick = () => isAvailable(made) && action();
     return made;
@@ -21,21 +24,29 @@ export function createPanel(root, stage, actions) {
   const said = make("span", { role: "status" });
   const detail = make("span", { class: "detail" });
   const sentences = make("span", {}, said, " ", detail);
-  const say = make("p", { class: "say" }, sentences);
-  const hint = make("small");
+  const say = make("p", { class: "say", part: "sentence" }, sentences);
+  const hint = make("small", { part: "hint" });
   const previous = button("back", actions.previous);
   const next = button("next", actions.next);
   const count = make("span");
   const play = button("play", actions.play);
-  const controls = [play, button("step_back", actions.stepBack), button("reset", actions.restart)];
   const write = button("write", actions.write);
-  const bar = make("footer", {}, previous, count, next, write, ...controls, hint);
-  const body = make("div", {}, unread, say, stage.main, bar);
+  const buttons = { write, play, back: button("step_back", actions.stepBack), restart: button("reset", actions.restart) };
+  const bar = make("footer", { part: "controls" }, previous, count, next, ...Object.values(buttons), hint);
+  const body = make("div", { hidden: "" }, unread, say, stage.main, bar);
+  // The author's contents stand in for the picture.
+  const contents = make("slot");
+  // The control of a figure, if it has one.
+  let control;
+  let saidPieces;
   const problems = {};
   for (const main of [next, write]) set(main, { class: "main" });
   const showSteps = (hasSteps) => (previous.hidden = count.hidden = next.hidden = !hasSteps);
   bar.onkeydown = (event) => {
     if (isHidden(bar) || event.altKey || event.ctrlKey || event.metaKey) return;
+
+    // The keys of a slider must not also turn the slides.
+    if (event.target.matches("input") && /^(Arrow|Page|Home|End)/.test(event.key)) return event.stopPropagation();
 
     const direction = STEP_KEYS[event.key];
     const step = direction > 0 ? next : previous;
@@ -47,50 +58,70 @@ export function createPanel(root, stage, actions) {
     event.stopPropagation();
   };
   // A click or a tap leaves the focus where it is, so the keys still turn the slides.
-  bar.onmousedown = (event) => event.preventDefault();
-  root.append(problem, body);
+  bar.onmousedown = (event) => {
+    if (!event.target.matches("input")) event.preventDefault();
+  };
+  root.append(problem, contents, body);
 
   return {
-    // Shows the problem of one source, or removes it. After a problem of the source `start`, there is no cluster to show.
+    // Shows the problem of one source, or removes it.
     showProblem(source, text = "") {
       if (text === (problems[source] ?? "")) return;
       problems[source] = text;
       problem.textContent = Object.values(problems).join(" ").trim();
-      body.hidden = Boolean(problems.start);
+    },
+    // Shows the picture, or else the contents of the element. `source` is the part of them that is the text of a whiteboard.
+    showPicture(isShown, source) {
+      body.hidden = !isShown;
+      contents.hidden = isShown || source === root.host || Boolean(source && source.parentNode !== root.host);
+      contents.className = source ? "sourced" : "";
+    },
+    showControl(made) {
+      control?.element.remove();
+      control = made;
+      if (!control) return;
+      bar.prepend(control.element);
+      if (!root.adoptedStyleSheets.includes(control.sheet)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, control.sheet];
     },
     // Names the lines of a whiteboard that its run leaves out.
     showUnread(text = "") {
       unread.textContent = text;
     },
     // Reserves space for the longest text, so that the picture does not move.
-    reserve(texts) {
-      say.replaceChildren(sentences, ...texts.map((text) => make("span", { "aria-hidden": true }, text)));
+    reserve(beats) {
+      const texts = beats.map((beat) => make("span", { "aria-hidden": true }, ...piecesOf(beat), control && beat.detail ? ` · ${beat.detail}` : ""));
+      say.replaceChildren(sentences, ...texts);
     },
     showSentence(isShown) {
       say.hidden = !isShown;
     },
-    showButtons(lesson, hasControls) {
-      if (!lesson) showSteps(false);
-      for (const part of controls) part.hidden = !hasControls;
-      write.hidden = lesson || !hasControls;
+    // `names` are the words of the attribute `controls`.
+    showButtons(names) {
+      for (const name in buttons) buttons[name].hidden = !names.includes(name);
     },
     // `told` has a `text`, and can have a `detail` that follows it.
-    update(told, playing, { beats, beat, finished, changed }) {
+    // `steps` says whether Back and Next are `shown`, and whether they `canGoBack` and `canGoOn`.
+    update(told, playing, player, steps) {
+      const { beats, beat, changed } = player;
       const { text } = told;
       const { label } = stage;
       // Screen readers read the text again whenever it is set.
-      if (said.textContent !== text) said.textContent = text;
+      if (said.textContent !== text || told.pieces !== saidPieces) said.replaceChildren(...piecesOf(told));
+      saidPieces = told.pieces;
       detail.textContent = told.detail ?? "";
       hint.textContent = label(beats && changed ? "changed_hint" : "click_hint");
+      hint.hidden = Boolean(control);
       body.className = !beats || changed ? "live" : told.detail ? "introduction" : "";
+      body.classList.toggle("figure", Boolean(control));
+      control?.update(player, playing, label);
       keys.set(play, playing ? "pause" : "play");
       for (const [made, key] of keys) if (made.textContent !== label(key)) made.textContent = label(key);
       bar.lang = stage.lang ?? "en";
+      showSteps(steps.shown);
       if (!beats) return;
-      const isAtStart = !beat && !changed;
-      showSteps(!(isAtStart && finished));
-      set(previous, { "aria-disabled": isAtStart });
-      set(next, { "aria-disabled": finished });
+      set(previous, { "aria-disabled": !steps.canGoBack });
+      set(next, { "aria-disabled": !steps.canGoOn });
+      count.hidden ||= Boolean(control);
       count.textContent = label(beat ? "position" : "position_start", { step: beat, count: beats.length - 1 });
     },
   };

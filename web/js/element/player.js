@@ -13,17 +13,30 @@ export class Player {
   #end;
   // The time until which the simulation has planned its pace.
   #planned;
+  #isContinuous;
+  // The real time for which the text of the beat has been visible.
+  #read = Infinity;
+  // The state of the simulation after the player's last move. Any other state is the work of a script.
+  #known;
 
   // `beats` belongs to a lesson or a whiteboard. `shown` has the names and the options for the logs of a whiteboard.
-  constructor({ sim, beats, shown }) {
+  // A continuous player doesn't stop at its beats, but only waits until their texts can have been read.
+  constructor({ sim, beats, shown, end = sim.now, isContinuous = false }) {
     this.sim = sim;
     this.beats = beats;
     this.shown = shown;
     this.beat = 0;
-    this.#begin = beats?.[0].begins ?? beats?.[0].at ?? 0;
-    this.#end = sim.now;
+    this.#isContinuous = isContinuous;
+    this.#begin = isContinuous ? 0 : (beats?.[0].begins ?? beats?.[0].at ?? 0);
+    this.#end = end;
     this.#lessonBranch = sim.branches.find((branch) => branch.active).id;
     if (beats) sim.seek(beats[0].at);
+    this.settle();
+  }
+
+  // Whether a run without beats has no further events, so that nothing moves until the next command.
+  get isOver() {
+    return !this.#follows && this.sim._isOver();
   }
 
   // Whether a lesson has reached its end.
@@ -41,7 +54,7 @@ export class Player {
   }
 
   // Lets real time pass. Without a speed, the pace follows the sentences. Returns `false` if this ends a beat or the lesson.
-  pass(duration, speed) {
+  pass(duration, { speed, show }) {
     const { sim, beats } = this;
     if (!this.#follows) {
       if (speed) sim.advance(duration * speed);
@@ -49,11 +62,21 @@ export class Player {
       return true;
     }
 
+    if (this.#isContinuous) {
+      this.#read += duration;
+      if (this.rests && beats[this.beat + 1]) {
+        // Nobody reads a hidden caption.
+        const reading = show?.includes("sentence") === false ? 0 : beats[this.beat].reading;
+        if (this.#read >= reading) [this.beat, this.#read] = [this.beat + 1, 0];
+        return true;
+      }
+    }
+
     // The text of a beat comes first, and its events play below it. The last text stays until the end.
     if (this.rests && beats[this.beat + 1]) this.beat += 1;
     const until = this.rests && !beats[this.beat + 1] ? this.#end : beats[this.beat].at;
     sim.seek(Math.min(sim.now + this.#step(duration, speed, until), until));
-    return sim.now < until;
+    return this.#isContinuous ? !this.finished : sim.now < until;
   }
 
   // Returns the simulated time for a frame of the beat that ends at `until`.
@@ -90,7 +113,30 @@ export class Player {
     this.changed = false;
     this.sim.switchBranch(this.#lessonBranch);
     this.beat = Math.min(beat, this.beats.length - 1);
+    this.#read = Infinity;
     this.seek(this.beats[beat]?.at ?? this.#end);
+  }
+
+  // Jumps to the moment before the motion of a beat, with its text unread.
+  rewind(beat) {
+    this.goTo(beat);
+    this.sim.seek(this.beats[beat - 1]?.at ?? 0);
+    this.#read = beat ? Infinity : 0;
+  }
+
+  // Accepts the state of the simulation as the player's own.
+  settle() {
+    this.#known = this.#follows ? { commands: this.sim._commandCount(), now: this.sim.now } : undefined;
+  }
+
+  // Follows what a script has done since `settle`.
+  notice() {
+    if (!this.#follows) return;
+    const { sim } = this;
+    const hasCommand = sim._commandCount() !== this.#known.commands;
+    this.changed = hasCommand || sim.now > Math.max(this.#end, this.#known.now);
+    if (hasCommand && !this.shown) sim._allowElections();
+    if (!this.changed && sim.now !== this.#known.now) this.#findBeat();
   }
 
   dispatch(command) {

@@ -17,10 +17,12 @@ export function createRing(picture, act, { margin = 0 } = {}) {
   const messages = make("g", { "aria-hidden": true });
   const client = createClient();
   const divide = make("path", { class: "divide" });
+  const regions = make("g", { class: "regions" });
   let servers = [];
   let links;
   let radius;
   let around;
+  let restricted;
   // The time of the last picture.
   let shown;
 
@@ -74,7 +76,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
       }),
     );
     const feats = servers.map(({ feat }) => feat);
-    picture.replaceChildren(divide, toolbar("Links", links), toolbar("Servers", servers), messages, client.group, ...feats);
+    picture.replaceChildren(regions, divide, toolbar("Links", links), toolbar("Servers", servers), messages, client.group, ...feats);
   }
 
   function button(command, ...parts) {
@@ -133,6 +135,22 @@ export function createRing(picture, act, { margin = 0 } = {}) {
           "aria-label": `${link.cut ? "Heal" : "Cut"} the link between ${both.map(nameOf).join(" and ")}`,
         });
       }
+    },
+
+    // In a figure with a control, only the `offered` servers can be clicked, and each of the `groups` of servers is tinted. The
+    // control has a button for each offer, so the picture needs no focus. Without an argument, all is as usual.
+    restrict({ offered, groups = [] } = {}) {
+      const key = JSON.stringify([servers.length, offered, groups]);
+      if (key === restricted) return;
+      restricted = key;
+      set(picture, { role: offered ? "img" : "group" });
+      servers.forEach(({ group }, place) => group.toggleAttribute("data-offered", Boolean(offered?.includes(place + 1))));
+      for (const items of [links, servers]) {
+        items.forEach(({ group }, place) => set(group, { tabindex: offered || place ? -1 : 0, "aria-hidden": Boolean(offered) }));
+      }
+      // Servers in the order of the ring are the corners of a convex shape.
+      const outline = (ids) => `M${servers.filter((_, place) => ids.includes(place + 1)).map(({ at }) => at).join("L")}Z`;
+      regions.replaceChildren(...groups.map((ids) => make("path", { d: ids.length > 0 ? outline(ids) : "", "stroke-width": 2 * radius + 22 })));
     },
 
     // Moves the messages and the election timers, and shows a recent success.

@@ -1,16 +1,60 @@
-// Creates the simulation: a live cluster, or a lesson or a whiteboard with its beats.
+// Creates the player: of a live cluster, of a run from a link, or of a lesson or a whiteboard with its beats.
 
 import { Simulation } from "../index.js";
+import { Player } from "./player.js";
 
-export async function create({ servers, seed, lesson, whiteboard }) {
-  if (whiteboard !== undefined) return (await import("./whiteboard.js")).playWhiteboard(whiteboard);
-  if (!lesson) return { sim: new Simulation({ seed, servers: Number(servers) }) };
-  const text = await load(lesson);
-  const sim = Simulation.fromScenario(text);
-  const { failure } = sim.outcome;
-  if (!failure) return { sim, beats: findBeats(text, sim) };
-  sim.free();
-  throw new Error(`The lesson "${lesson}" fails in line ${failure.line}: ${failure.reason}`);
+// Returns the `player`. A scenario with a question also has a `figure`, and `createControl` for it.
+export async function create({ servers, seed, lesson, scenario, whiteboard, run }) {
+  if (whiteboard !== undefined) return { player: new Player((await import("./whiteboard.js")).playWhiteboard(whiteboard)) };
+  if (scenario !== undefined) return playScenario(scenario, "The scenario in this element", { isInline: true });
+  if (lesson) return playScenario(await load(lesson), `The lesson "${lesson}"`, { isInline: false });
+  return { player: new Player({ sim: run === null ? new Simulation({ seed, servers: Number(servers) }) : openRun(run) }) };
+}
+
+function openRun(link) {
+  const advice = "Copy the link with Share in the lab.";
+  // Any other address of the page would silently open a default cluster.
+  if (!/(run|seed|servers)(=|%3D|%253D)/i.test(link)) throw new Error(`run is "${shorten(link)}", which contains no run. ${advice}`);
+  return explaining(`run is "${shorten(link)}", which can't be opened: `, () => Simulation.fromURL(link));
+}
+
+const shorten = (text) => (text.length > 60 ? `${text.slice(0, 60)}…` : text);
+
+// Puts `context` before the message of an error.
+function explaining(context, action) {
+  try {
+    return action();
+  } catch (error) {
+    error.message = context + error.message;
+    throw error;
+  }
+}
+
+async function playScenario(text, name, { isInline }) {
+  const sim = explaining(`${name} can't be read: `, () => Simulation.fromScenario(text));
+  let player;
+  try {
+    const { title = "", look, steps } = JSON.parse(text);
+    const hasControl = steps.some(({ ask }) => ask);
+    // A figure checks its shared steps together with its positions.
+    const { failure } = sim.outcome;
+    if (failure && !hasControl) throw new Error(`${name} fails in line ${failure.line}: ${failure.reason}`);
+
+    // The text around a figure introduces it.
+    const hasTitle = look || (title && !isInline && !hasControl);
+    const opening = hasTitle ? [{ ...caption(title || look), begins: 0, at: 0, detail: title ? look : undefined }] : [];
+    if (!hasControl) {
+      player = new Player({ sim, beats: joinBeats(opening, toldSteps(text, sim)) });
+      return { player };
+    }
+
+    const { Figure, createControl } = await import("./figure.js");
+    if (hasTitle) opening[0].reading = caption(`${title} ${look}`).reading;
+    const figure = explaining(`${name} fails in `, () => new Figure(text, sim, opening));
+    return { player: figure.begin(), figure, createControl };
+  } finally {
+    if (!player) sim.free();
+  }
 }
 
 // Returns the text of a lesson. `lesson` is a name such as "figure-8", or a URL.
@@ -29,17 +73,28 @@ async function load(lesson) {
   throw new Error(`There is no lesson "${lesson}". The file manual/element.md of raftarium lists all lessons.`);
 }
 
-// Returns the beats of a scenario: its texts, and the times at which the picture rests below them. The first beat is the
-// title with the introduction. `sim` has played the scenario.
-function findBeats(text, sim) {
-  const { title, look, steps } = JSON.parse(text);
-  const beats = [{ begins: 0, at: 0, text: title, detail: look }];
-  sim._stepTimes().forEach(([begins, at], place) => {
-    const { say } = steps[place];
-    if (!say) return;
-    const before = beats.at(-1);
-    if (before.begins === begins) Object.assign(before, { at, text: `${before.text} ${say}` });
-    else beats.push({ begins, at, text: say });
+// Returns the `text` without its mark-up, its `pieces`, and the time for `reading` it.
+export const caption = (text) => Simulation._caption(text);
+
+// Returns a beat for each step with a text: its caption, and the time `at` which the picture rests below it. `sim` has played
+// the scenario.
+export function toldSteps(text, sim) {
+  const { steps } = JSON.parse(text);
+  let shown;
+  return sim._stepTimes().flatMap(([begins, at], place) => {
+    const { say, panel } = steps[place];
+    shown = panel ?? shown;
+    return say ? { ...caption(say), begins, at, place, panel: shown } : [];
   });
-  return beats;
+}
+
+// Texts of the same moment share a beat, because a reader who presses Next expects a motion. There is at least one beat.
+function joinBeats(opening, told) {
+  const beats = [...opening];
+  for (const beat of told) {
+    const before = beats.at(-1);
+    if (before?.begins !== beat.begins) beats.push(beat);
+    else Object.assign(before, { at: beat.at, panel: beat.panel, text: `${before.text} ${beat.text}`, pieces: [...before.pieces, { words: " " }, ...beat.pieces] });
+  }
+  return beats.length > 0 ? beats : [{ ...caption(""), begins: 0, at: 0 }];
 }

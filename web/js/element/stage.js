@@ -70,8 +70,9 @@ export class Stage {
    * Draws the player's present. Returns whether `view` and `story` are new.
    *
    * @param {import("./player.js").Player} player
+   * @param {{ offered: number[], groups: number[][] }} [restriction] What a figure with a control offers in the ring.
    */
-  draw(player) {
+  draw(player, restriction) {
     const { sim, beats, beat, changed, shown } = player;
     const drawn = this.#drawn;
     // Between two events, only the messages and the timers move. Then the costly view is not necessary.
@@ -90,6 +91,7 @@ export class Stage {
       // The whiteboard's answers don't cover a run that the visitor has changed.
       if (!changed) shown?.annotate(this.#logs, player.rests ? beat : beat - 1);
     }
+    this.#ring.restrict(restriction);
     this.#ring.move(this.view, sim.now);
     return isNew;
   }

@@ -25,6 +25,8 @@ export const STYLE = `
 .t7{--term:#7d5a3c;--edge:light-dark(#7d5a3c,#a88a6e);--deep:light-dark(#4d3626,#d9c8b4)}
 .t8{--term:#e01fe0;--edge:light-dark(#c81fd0,#ee55ee);--deep:light-dark(#a300b0,#f56bf5)}
 p{margin:0}
+::slotted(img){max-width:100%;min-height:0;object-fit:contain}
+.sourced::slotted(pre){display:none!important}
 [role=alert],.unread{color:var(--bad)}
 .say{display:grid;line-height:1.3}
 .say>*{grid-area:1/1}

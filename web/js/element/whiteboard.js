@@ -4,7 +4,6 @@
 
 import { ask, Simulation, whiteboardExamples } from "../index.js";
 import { drawAnswers } from "./answers.js";
-import { commandOf } from "./words.js";
 
 /** An impossible line changes nothing, but its beat needs a time of its own. In simulated milliseconds. */
 const REFUSAL_PAUSE = 1;
@@ -23,14 +22,14 @@ export function playWhiteboard(given) {
 
   /** @type {{ steps: { at: number, say?: string }[] }} */
   const { steps } = JSON.parse(scenario);
-  const told = steps.filter(({ say }) => say !== undefined);
+  const [start, ...times] = steps.filter(({ say }) => say !== undefined).map(({ at }) => at);
   // The scenario's own opening is for the lab, which calls the servers S1, S2 and so on.
-  const beats = told.map(({ at, say }, place) => ({ at, text: place ? say : opening(answer) + flaw }));
+  const beats = [{ at: start, text: opening(answer) + flaw }, ...times.map((at, place) => noted(at, answer.steps[place]))];
 
   const refused = answer.steps[answer.step];
   if (refused) {
     sim.advance(REFUSAL_PAUSE);
-    beats.push({ at: sim.now, text: `“${refused.text}” is impossible. ${refused.sentences.join(" ")} ${refused.note}`.trim() });
+    beats.push(noted(sim.now, { ...refused, sentences: [`“${refused.text}” is impossible.`, ...refused.sentences] }));
   }
 
   const names = answer.servers.map(({ name }) => name);
@@ -39,7 +38,19 @@ export function playWhiteboard(given) {
   /** @param {HTMLElement} table @param {number} step */
   const annotate = (table, step) => drawAnswers(table, (answers[step] ??= ask(text, { step })));
   const unread = answer.unread.map(({ line, text: words }) => `Line ${line} was not understood: “${words}”.`).join(" ");
-  return { sim, beats, shown: { names, first: answer.firstIndex, command: givenCommand, annotate, unread } };
+  return { sim, beats, shown: { names, first: answer.firstIndex, annotate, unread } };
+}
+
+/**
+ * Returns the beat of a step. The author's note comes first and in bold, because our sentences can fill a phone's screen.
+ *
+ * @param {number} at
+ * @param {{ note: string, sentences: string[] }} step
+ */
+function noted(at, { note, sentences }) {
+  const words = sentences.join(" ");
+  const pieces = note ? [{ words: note, isBold: true }, { words: words && ` ${words}` }] : undefined;
+  return { at, text: `${note} ${words}`.trim(), pieces };
 }
 
 /**
@@ -51,13 +62,6 @@ function opening({ question, steps, possible, verdict }) {
   const hasVerdict = question.length > 0 && steps.length === 0 && possible !== false;
   return [...question, hasVerdict ? verdict : "These are the logs at the start."].join(" ");
 }
-
-/**
- * Returns the author's command. The simulation stores an entry without one as a no-op, which the author never wrote.
- *
- * @param {import("../index.js").LogEntry} entry
- */
-const givenCommand = (entry) => (entry.op || entry.membership ? commandOf(entry) : "");
 
 /** @param {string} name */
 function example(name) {

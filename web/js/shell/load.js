@@ -3,15 +3,18 @@
 import { RaftariumError } from "./error.js";
 
 export async function load(generated, source, ownWasm) {
-  const hint = source === undefined ? ' (if your bundler does not copy the file, import from "raftarium/inline")' : "";
+  const isOwn = source === undefined;
   try {
     source ??= ownWasm();
     await generated.default({ module_or_path: isOnDisk(source) ? await read(source) : source });
   } catch (error) {
+    const isForbidden = /unsafe-eval|\bCSP\b/.test(error?.message);
+    const hint = isOwn ? ' (if your bundler does not copy the file, import from "raftarium/inline")' : "";
+    const cure = "the page's content security policy forbids it. Add 'wasm-unsafe-eval' to its script-src";
     throw new RaftariumError(
       {
         code: "load-failed",
-        message: `could not load the wasm of Raftarium: ${error?.message ?? error}${hint}`,
+        message: `could not load the wasm of Raftarium: ${isForbidden ? cure : `${error?.message ?? error}${hint}`}`,
         given: source,
         allowed: "the URL, the Response, the bytes or the WebAssembly.Module of raftarium_bg.wasm",
       },

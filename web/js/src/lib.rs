@@ -6,6 +6,7 @@
 
 mod boundary;
 mod failure;
+mod lesson;
 mod memory;
 mod number;
 mod operate;

@@ -3,11 +3,12 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::{LogIndex, NodeId};
+use raftarium_core::{LogIndex, Mistakes, NodeId};
 use serde::{Deserialize, Serialize};
 
 use super::play::check_steps;
 use super::{Place, Problem, Scenario, Step, World};
+use crate::model::command::Command;
 use crate::model::name::Name;
 use crate::model::rule::Rule;
 
@@ -24,6 +25,10 @@ pub struct Ask {
     /// as many other servers. The picture shows the servers in both groups.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mark: Option<u32>,
+    /// A server for which the reader picks `mark` voters, including the candidate itself. Only they hear its request. The
+    /// first of two answers continues a win, and the second a defeat. Only the element `<raft-cluster>` shows this question.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub candidate: Option<Name>,
 }
 
 /// An answer, and the steps that show its consequences. They continue from the moment of the question. Afterwards, the
@@ -42,6 +47,10 @@ pub struct Answer {
     /// Another world, in which the steps begin at time 0. By default, they continue the world of the question.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub world: Option<World>,
+    /// The rules that the servers of the world break from the moment of the question on. With an empty list, they follow
+    /// all rules. By default, nothing changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mistakes: Option<Mistakes>,
     /// The steps that follow.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub steps: Vec<Step>,
@@ -109,6 +118,13 @@ impl TryFrom<String> for Focus {
     }
 }
 
+impl Answer {
+    /// Returns the number of steps that come before those of this answer to the question in step `step`, counted from 0.
+    pub(crate) const fn known_steps(&self, step: usize) -> usize {
+        if self.world.is_some() { 0 } else { step + 1 }
+    }
+}
+
 impl Step {
     /// Checks the question and the steps of its answers, which may refer to the earlier steps `names`. A mistake in an
     /// answer counts for this step.
@@ -134,23 +150,37 @@ impl Scenario {
     /// Checks the sizes of the groups that the reader marks.
     pub(super) fn check_marks(&self) -> Result<(), (Place, Problem)> {
         let servers = self.world.servers;
-        let is_wrong =
-            |ask: &Ask| ask.mark.is_some_and(|mark| !(1..=servers).contains(&mark) || !ask.answers.is_empty());
-        match self.steps.iter().position(|step| step.ask.as_ref().is_some_and(is_wrong)) {
-            Some(step) => Err((Place::Step(step + 1), Problem::WrongMark)),
-            None => Ok(()),
+        for (number, step) in (1..).zip(&self.steps) {
+            let Some(ask) = &step.ask else { continue };
+            if ask.candidate.is_some() {
+                if !ask.can_pick_voters(servers) {
+                    return Err((Place::Step(number), Problem::WrongCandidate));
+                }
+            } else if ask.mark.is_some_and(|mark| !(1..=servers).contains(&mark) || !ask.answers.is_empty()) {
+                return Err((Place::Step(number), Problem::WrongMark));
+            }
         }
+        Ok(())
     }
 
     /// Returns the scenario of an answer to the question in step `step`, counted from 0: the steps up to the question,
     /// and then those of the answer. An answer with its own world has only its own steps.
     #[must_use]
     pub fn answered(&self, step: usize, answer: &Answer) -> Self {
-        let known = if answer.world.is_some() { 0 } else { step + 1 };
-        let before = self.steps.iter().take(known).map(|step| Step { ask: None, ..step.clone() });
+        let mut world = answer.world.as_ref().unwrap_or(&self.world).clone();
+        let known = answer.known_steps(step);
+        let mut steps = Vec::from_iter(self.steps.iter().take(known).map(|step| Step { ask: None, ..step.clone() }));
+        if let Some(mistakes) = answer.mistakes {
+            let command = |server| Command::MakeMistakes { server: NodeId(server), mistakes }.into();
+            match steps.last_mut() {
+                Some(asking) => asking.acts.extend((1..=world.servers.into()).map(command)),
+                None => world.mistakes = mistakes,
+            }
+        }
+        steps.extend(answer.steps.iter().cloned());
         Self {
-            world: answer.world.as_ref().unwrap_or(&self.world).clone(),
-            steps: before.chain(answer.steps.iter().cloned()).collect(),
+            world,
+            steps,
             end: Vec::new(),
             broken: answer.broken.clone(),
             ending: None,
@@ -160,19 +190,18 @@ impl Scenario {
     }
 
     /// Returns the scenario of each answer to each question, with the text of the answer. This includes the questions
-    /// in the steps of an answer.
-    pub fn answers(&self) -> impl Iterator<Item = (&str, Self)> {
+    /// in the steps of an answer, and each pick of a candidate's voters.
+    pub fn answers(&self) -> impl Iterator<Item = (String, Self)> {
         self.answers_in(&self.steps).into_iter()
     }
 
     /// Returns the answers to the questions in `steps`, which are the last steps of this scenario.
-    fn answers_in<'a>(&self, steps: &'a [Step]) -> Vec<(&'a str, Self)> {
+    fn answers_in(&self, steps: &[Step]) -> Vec<(String, Self)> {
         let mut found = Vec::new();
         for (number, step) in (self.steps.len() - steps.len()..).zip(steps) {
-            for answer in step.ask.iter().flat_map(|ask| &ask.answers) {
-                let answered = self.answered(number, answer);
-                let nested = answered.answers_in(&answer.steps);
-                found.push((answer.text.as_str(), answered));
+            for position in step.ask.iter().flat_map(|ask| self.positions(number, ask)) {
+                let nested = position.scenario.answers_in(&position.answer.steps);
+                found.push((position.name(), position.scenario));
                 found.extend(nested);
             }
         }

@@ -11,15 +11,18 @@
 //! which every frontend of Raftarium can replay. [`Scenario::of_run`] converts a run to a scenario.
 
 mod act;
-#[cfg(feature = "lessons")]
 mod ask;
 mod condition;
+mod control;
 mod group;
 mod index;
 mod judge;
+#[doc(hidden)]
+pub mod markup;
 mod of_run;
 mod play;
 mod text;
+mod voters;
 mod words;
 
 use alloc::string::String;
@@ -35,15 +38,18 @@ use crate::trial::{Broken, Missing};
 pub use crate::model::name::{Ms, Name};
 pub use crate::model::setup_file::{Entry, PutEntry, Raft, Start, VotersEntry, World};
 pub use act::Act;
-#[cfg(feature = "lessons")]
 pub use ask::{Answer, Ask, Focus, Panel};
 pub use condition::{Condition, EventKind, Fate, Number, Output, Packets, Range};
+#[doc(hidden)]
+pub use control::{Control, ControlKind, Position};
 pub use group::Group;
 #[doc(hidden)]
 pub use index::{Index, IndexGroup, IndexScenario};
 pub use of_run::Untold;
 pub use play::{Failure, Place, Played, Problem, Reached};
 pub use text::TextError;
+#[doc(hidden)]
+pub use voters::Ballot;
 
 #[cfg(feature = "lessons")]
 pub(crate) use play::trial;
@@ -65,7 +71,8 @@ pub struct Scenario {
     /// the scenario is not in the table.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub number: u32,
-    /// The title.
+    /// The title. By default, empty.
+    #[serde(default)]
     pub title: String,
     /// The topic. By default, [`Group::Basics`].
     #[serde(default)]
@@ -149,15 +156,12 @@ pub struct Step {
     #[serde(skip_serializing_if = "Option::is_none", alias = "tell")]
     pub say: Option<String>,
     /// The servers and entries that the text is about. The picture points at them.
-    #[cfg(feature = "lessons")]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub focus: Vec<Focus>,
     /// The picture beside the ring, from this step until another step chooses one.
-    #[cfg(feature = "lessons")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub panel: Option<Panel>,
     /// A question for readers. A step with a question has no acts.
-    #[cfg(feature = "lessons")]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ask: Option<Ask>,
     /// Conditions that must never hold between the previous step and this one.

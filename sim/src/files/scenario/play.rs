@@ -98,6 +98,8 @@ pub enum Problem {
     ActsAfterQuestion,
     /// A question asks for more marks than there are servers, for none, or for marks as well as an answer.
     WrongMark,
+    /// A question with a candidate lacks `mark` or its two answers, or doesn't fit its world.
+    WrongCandidate,
     /// A condition counts from a step that does not exist or comes later.
     UnknownStep(String),
     /// The time of a step has already passed.
@@ -176,7 +178,6 @@ impl Scenario {
     }
 
     /// Runs only the steps, without the checks of the end.
-    #[cfg(feature = "lessons")]
     pub(crate) fn begin(&self) -> Result<Played, Failure> {
         self.play_steps().map(|Player { timeline, reached, .. }| Played { timeline, reached })
     }
@@ -204,7 +205,6 @@ impl Scenario {
 
     pub(super) fn checked(&self) -> Result<(), (Place, Problem)> {
         self.world.setup().map_err(|error| (Place::World, Problem::Setup(error)))?;
-        #[cfg(feature = "lessons")]
         self.check_marks()?;
         let names = check_steps(&self.steps, Vec::new())?;
         self.end.iter().try_for_each(|condition| check_names(Place::End, &names, condition))
@@ -228,7 +228,6 @@ pub(super) fn check_steps<'a>(
         let mut conditions = step.when.iter().chain(&step.never).chain(&step.expect);
         conditions.try_for_each(|condition| check_names(place, &names, condition))?;
         names.extend(&step.name);
-        #[cfg(feature = "lessons")]
         step.check_question(place, &names)?;
     }
     Ok(names)
@@ -438,6 +437,10 @@ impl fmt::Display for Problem {
             Self::TwoMoments => write!(f, "a step can have only one of `at`, `after` and `when`"),
             Self::FirstOfNothing => write!(f, "a step with `first` also needs `at` or `after`"),
             Self::WrongMark => f.write_str("`mark` needs at least one server, at most all of them, and no `answers`"),
+            Self::WrongCandidate => f.write_str(
+                "`candidate` must be one of at most 9 servers. It needs `mark`, from 2 to the number of servers, and two \
+                 `answers` without a `world` or `mistakes`: the first for a win, and the second for a defeat",
+            ),
             Self::ActsAfterQuestion => {
                 write!(f, "a step with `ask` cannot have `do`; act in the steps of the answers, or in the next step")
             }

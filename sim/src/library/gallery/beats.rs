@@ -139,8 +139,12 @@ impl Path {
 
 /// Plays the answers to the question in step `number`.
 fn question(scenario: &Scenario, number: usize, ask: &Ask) -> Result<Question, LessonError> {
+    if ask.candidate.is_some() {
+        let reason = "a question with `candidate` works only in the element <raft-cluster>, and not on this page";
+        return Err(LessonError::Scenario { reason: format!("step {}: {reason}", number + 1) });
+    }
     let choices = ask.answers.iter().map(|answer| {
-        let known = if answer.world.is_some() { 0 } else { number + 1 };
+        let known = answer.known_steps(number);
         let answered = Scenario { look: String::new(), ..scenario.answered(number, answer) };
         let played = answered.play().map_err(|failure| LessonError::Scenario { reason: failure.to_string() })?;
         Ok(Choice {

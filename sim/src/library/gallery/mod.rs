@@ -6,7 +6,6 @@
 mod beats;
 mod error;
 mod list;
-pub mod markup;
 mod mistake;
 mod scenario;
 mod scenes;
@@ -19,6 +18,7 @@ use raftarium_core::Instant;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
+pub use crate::files::scenario::markup;
 pub use beats::{Beat, Choice, Path, Question};
 pub use error::LessonError;
 pub use list::{Gallery, GalleryMistake};

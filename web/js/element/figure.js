@@ -1,0 +1,127 @@
+// @ts-check
+// A scenario with a control: it plays the moves that all positions share, waits at the decision, and then plays the reader's
+// position. `sim` provides each position as an ordinary scenario. The element loads this module only for such a figure.
+
+import { Simulation } from "../index.js";
+import { Player } from "./player.js";
+import { caption, toldSteps } from "./source.js";
+
+export { createControl } from "./control.js";
+
+/** @typedef {{ voter: number, at: number, granted: boolean, reason: string }} Ballot */
+/** @typedef {{ text: string, server: number | null, voters: number[], ballots: Ballot[], shared: number, scenario: string }} Position */
+/**
+ * @typedef {object} Control
+ * @property {"buttons" | "switch" | "slider" | "voters"} kind
+ * @property {string} question
+ * @property {number | null} candidate
+ * @property {number} step The position of the step with the question.
+ * @property {number} at The time of the decision.
+ * @property {Position[]} positions
+ */
+
+export class Figure {
+  /** The position of the control, also before it has played. */
+  position = 0;
+  /** Whether the reader has acted, so that the run is that of `position`. */
+  isDecided = false;
+  /** The voters that the reader has picked, oldest first, without the candidate. @type {number[]} */
+  picked = [];
+  /** The time at which the picked voters have decided the election. */
+  electedAt = 0;
+
+  #text;
+  /** The beats up to the decision. There is at least one. */
+  #shared;
+
+  /**
+   * @param {string} text The scenario.
+   * @param {Simulation} sim It has played the scenario.
+   * @param {any[]} opening The beat of the title, if there is one.
+   */
+  constructor(text, sim, opening) {
+    /** @type {Control} */
+    this.control = Reflect.get(Simulation, "_control")(text);
+    const { at, step, positions } = this.control;
+    this.#text = text;
+
+    const told = toldSteps(text, sim).filter(({ place }) => place <= step);
+    this.#shared = [...opening, ...told].map((beat) => ({ ...beat, at: Math.min(beat.at, at) }));
+    if (this.#shared.length === 0) this.#shared.push({ ...caption(""), begins: 0 });
+    this.#shared.at(-1).at = at;
+
+    /** The servers that the question points at. @type {number[]} */
+    this.focus = (JSON.parse(text).steps[step].focus ?? []).map((/** @type {string} */ name) => parseInt(name.slice(1), 10));
+    const says = positions.flatMap(({ scenario }) => JSON.parse(scenario).steps.map((/** @type {any} */ { say }) => say ?? ""));
+    /** The captions of all positions. */
+    this.captions = [...this.#shared, ...[...new Set(says)].map(caption)];
+  }
+
+  /** The number of the beat at which the figure waits for the reader. */
+  get decision() {
+    return this.#shared.length - 1;
+  }
+
+  /** Whether the control always has a position, which "Play" can start. */
+  get hasPosition() {
+    return this.isDecided || /switch|slider/.test(this.control.kind);
+  }
+
+  /** The first beat that "Play again" shows. The shared beats don't describe a position with its own world. */
+  get firstBeat() {
+    return this.isDecided && !this.control.positions[this.position].shared ? this.decision : 0;
+  }
+
+  /** The servers on which a click gives an answer, and the tinted groups: the question's focus, and the picked voters. */
+  get restriction() {
+    const { candidate, positions } = this.control;
+    const offered = positions.flatMap(({ server, voters }) => (candidate ? voters.filter((id) => id !== candidate) : (server ?? [])));
+    return { offered: [...new Set(offered)], groups: candidate ? [this.focus, [candidate, ...this.picked]] : [] };
+  }
+
+  /** Returns a player for the shared moves, at their start. */
+  begin() {
+    this.isDecided = false;
+    const { at, positions } = this.control;
+    // Without shared moves, the picture already shows the world of the position.
+    const sim = Simulation.fromScenario(at === 0 && this.hasPosition ? positions[this.position].scenario : this.#text);
+    const player = new Player({ sim, beats: this.#shared, end: at, isContinuous: true });
+    player.rewind(0);
+    return player;
+  }
+
+  /** Returns a player for a position, at the decision. @param {number} position */
+  decide(position) {
+    [this.position, this.isDecided] = [position, true];
+    const { scenario, shared, voters } = this.control.positions[position];
+    const others = voters.filter((voter) => voter !== this.control.candidate);
+    if (others.some((voter) => !this.picked.includes(voter))) this.picked = others;
+
+    const sim = Simulation.fromScenario(scenario);
+    const beats = this.#shared.map((beat) => (shared ? beat : { ...beat, begins: 0, at: 0 }));
+    if (voters.length > 0) {
+      // The caption of the result must wait for the two steps of the election.
+      [this.electedAt] = Reflect.get(sim, "_stepTimes").call(sim)[shared + 1];
+      beats.push({ ...beats.at(-1), at: this.electedAt, reading: 0 });
+    }
+    const own = toldSteps(scenario, sim).filter(({ place }) => place >= (shared && this.control.step + 1));
+    const player = new Player({ sim, beats: [...beats, ...own], isContinuous: true });
+    player.goTo(this.decision);
+    return player;
+  }
+
+  /**
+   * Adds a voter to the pick, or removes it. In a full pick, it replaces the oldest voter. Returns the position of the pick, or
+   * -1 if the pick is incomplete.
+   *
+   * @param {number} server
+   */
+  pick(server) {
+    const { positions } = this.control;
+    const size = positions[0].voters.length - 1;
+    const others = this.picked.filter((voter) => voter !== server);
+    this.picked = others.length < this.picked.length ? others : [...others, server].slice(-size);
+    if (this.picked.length < size) return -1;
+    return positions.findIndex(({ voters }) => this.picked.every((voter) => voters.includes(voter)));
+  }
+}
