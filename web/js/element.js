@@ -244,7 +244,7 @@ export class RaftCluster extends Base {
 
   async still() {
     if (!this.#player) throw new Error('The figure has no picture yet. Wait for the event "ready".');
-    return (await import("./element/still.js")).drawStill(this, withThemes(STYLE));
+    return (await import("./element/still.js")).drawStill(this, withThemes(STYLE) + this.#panel.controlStyle);
   }
 
   #replace() {

@@ -45,7 +45,7 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(STYLE);
 
 /**
- * Returns the element of the control, its style sheet, and the function that updates it.
+ * Returns the element of the control, its style as a sheet and as text, and the function that updates it.
  *
  * @param {Figure} figure
  * @param {number} servers The number of servers.
@@ -64,6 +64,7 @@ export function createControl(figure, servers, actions) {
   return {
     element: make("div", { class: "control" }, ...(ballots ? [ballots.element] : []), group, again),
     sheet,
+    style: STYLE,
     /** @param {Player} player @param {boolean} playing @param {Label} label */
     update(player, playing, label) {
       const isOver = figure.isDecided && player.finished;

@@ -76,6 +76,9 @@ export function createPanel(root, stage, actions) {
       contents.hidden = isShown || source === root.host || Boolean(source && source.parentNode !== root.host);
       contents.className = source ? "sourced" : "";
     },
+    get controlStyle() {
+      return control?.style ?? "";
+    },
     showControl(made) {
       control?.element.remove();
       control = made;
