@@ -121,6 +121,14 @@ impl Node {
         self.persistent.log()
     }
 
+    /// Lets the simulator store its copies of a node without the entries that they share. The same entries must be back
+    /// before any other call.
+    #[cfg(feature = "lab")]
+    #[doc(hidden)]
+    pub const fn entries_mut(&mut self) -> &mut alloc::vec::Vec<crate::Entry> {
+        self.persistent.entries_mut()
+    }
+
     /// The last index up to which the server's log is durable.
     #[must_use]
     pub const fn durable_index(&self) -> LogIndex {

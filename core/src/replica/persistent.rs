@@ -29,6 +29,13 @@ pub(crate) struct PersistentState {
     is_dirty: bool,
 }
 
+#[cfg(feature = "lab")]
+impl PersistentState {
+    pub(crate) const fn entries_mut(&mut self) -> &mut Vec<Entry> {
+        self.log.entries_mut()
+    }
+}
+
 /// Read access.
 impl PersistentState {
     pub(crate) const fn current_term(&self) -> Term {

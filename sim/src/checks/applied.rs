@@ -30,6 +30,11 @@ impl Applied {
         self.entries.get(index).map(|(entry, _)| entry.id)
     }
 
+    /// Iterates over the first entries applied from `index` on.
+    pub(super) fn iter_from(&self, index: LogIndex) -> impl Iterator<Item = &Entry> {
+        self.entries.iter_from(index).map(|(entry, _)| entry)
+    }
+
     pub(super) fn check(&mut self, server: NodeId, entry: &Entry) -> Option<Finding> {
         let Some((known, first)) = self.entries.get(entry.id.index) else {
             self.entries.insert(entry.id.index, (entry.clone(), server));

@@ -6,6 +6,7 @@ use alloc::vec::Vec;
 use raftarium_core::{Entry, EntryId, LogIndex, Node, NodeId, Payload, Role, Term};
 
 use super::breach::{Breach, Conflict, Misstep};
+use super::terms::Terms;
 use super::{Finding, is_same};
 use crate::model::history::ByIndex;
 use crate::model::rule::Rule;
@@ -32,7 +33,7 @@ struct Known {
 struct Seen {
     base: LogIndex,
     /// The terms of the entries after the base.
-    terms: Vec<Term>,
+    terms: Terms,
     leads: Option<Term>,
 }
 
@@ -47,8 +48,8 @@ impl Logs {
     }
 
     pub(super) fn copy_bytes(&self) -> usize {
-        let terms: usize = self.seen.iter().map(|seen| seen.terms.len()).sum();
-        self.known.copy_bytes() + terms * size_of::<Term>() + self.seen.len() * size_of::<Seen>()
+        let terms: usize = self.seen.iter().map(|seen| seen.terms.copy_bytes()).sum();
+        self.known.copy_bytes() + terms + self.seen.len() * size_of::<Seen>()
     }
 
     /// Returns an entry that was in any log, and the term of the entry before it.
@@ -73,7 +74,7 @@ impl Logs {
         seen.start_after(node.log().base().index);
         let entries = node.log().entries();
         let mut same = seen.terms.len().min(entries.len());
-        while same > 0 && seen.terms[same - 1] != entries[same - 1].id.term {
+        while same > 0 && seen.terms.get(same - 1) != Some(entries[same - 1].id.term) {
             same -= 1;
         }
         let term = node.hard_state().term;
@@ -89,7 +90,7 @@ impl Logs {
         }
         seen.leads = (node.role() == Role::Leader).then_some(term);
         seen.terms.truncate(same);
-        seen.terms.extend(entries[same..].iter().map(|entry| entry.id.term));
+        entries[same..].iter().for_each(|entry| seen.terms.push(entry.id.term));
         let mut before = same.checked_sub(1).map_or(node.log().base().term, |last| entries[last].id.term);
         for entry in &entries[same..] {
             findings.extend(matches(&mut self.known, node.id(), before, entry));
@@ -102,8 +103,7 @@ impl Logs {
 impl Seen {
     /// Drops the terms up to `base`, where a snapshot has replaced the entries.
     fn start_after(&mut self, base: LogIndex) {
-        let gone = usize::try_from(base.0.saturating_sub(self.base.0)).unwrap_or(usize::MAX).min(self.terms.len());
-        self.terms.drain(..gone);
+        self.terms.drop_first(usize::try_from(base.0.saturating_sub(self.base.0)).unwrap_or(usize::MAX));
         self.base = base;
     }
 }

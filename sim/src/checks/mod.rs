@@ -19,6 +19,7 @@ mod lost;
 mod monotonic;
 mod removals;
 mod states;
+mod terms;
 #[cfg(test)]
 mod tests;
 mod transfers;
@@ -253,6 +254,11 @@ impl Checks {
     /// Returns an entry that was in any log, and the term of the entry before it.
     pub(crate) fn entry(&self, id: EntryId) -> Option<(Entry, Term)> {
         self.logs.entry(id)
+    }
+
+    /// Returns the entries that were applied first at each index, from `index` on.
+    pub(crate) fn applied_from(&self, index: LogIndex) -> impl Iterator<Item = &Entry> {
+        self.applied.iter_from(index)
     }
 
     /// Returns the last entry that any server has committed.

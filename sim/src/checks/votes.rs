@@ -12,7 +12,8 @@ use crate::model::rule::Rule;
 /// Each server's vote in each term, according to the messages that it sent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default)]
 pub(super) struct Votes {
-    given: Sorted<(NodeId, Term), NodeId>,
+    /// Ordered by term, so that new votes go to the end.
+    given: Sorted<(Term, NodeId), NodeId>,
 }
 
 impl Votes {
@@ -29,7 +30,7 @@ impl Votes {
             Body::VoteRequest(VoteRequest { ballot: Ballot::Vote | Ballot::Transfer, .. }) => voter,
             _ => return None,
         };
-        let first = *self.given.entry((voter, term)).or_insert(candidate);
+        let first = *self.given.entry((term, voter)).or_insert(candidate);
         (first != candidate).then(|| Finding {
             rule: Rule::OneVotePerTerm,
             servers: vec![voter],

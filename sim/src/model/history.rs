@@ -62,6 +62,12 @@ impl<T> History<T> {
         self.full.iter().flat_map(|chunk| chunk.iter()).chain(&self.rest)
     }
 
+    /// Iterates over the elements from a position on, without a visit to the earlier ones.
+    fn iter_from(&self, place: usize) -> impl Iterator<Item = &T> {
+        let skipped = (place / CHUNK).min(self.full.len());
+        self.full[skipped..].iter().flat_map(|chunk| chunk.iter()).chain(&self.rest).skip(place - skipped * CHUNK)
+    }
+
     /// Returns the approximate number of bytes that a copy does not share with the original.
     pub(crate) fn copy_bytes(&self) -> usize {
         self.full.len() * size_of::<Arc<Vec<T>>>() + CHUNK * size_of::<T>()
@@ -110,7 +116,7 @@ impl<T: Clone> History<T> {
 
     /// Returns the last `count` elements.
     pub(crate) fn latest(&self, count: usize) -> Vec<T> {
-        self.iter().skip(self.len().saturating_sub(count)).cloned().collect()
+        self.iter_from(self.len().saturating_sub(count)).cloned().collect()
     }
 }
 
@@ -146,6 +152,11 @@ impl<T: Clone> ByIndex<T> {
 
     pub(crate) fn get(&self, index: LogIndex) -> Option<&T> {
         self.place(index).and_then(|place| self.dense.get(place)).or_else(|| self.ahead.get(&index))
+    }
+
+    /// Iterates over the values from `index` on, up to the first gap.
+    pub(crate) fn iter_from(&self, index: LogIndex) -> impl Iterator<Item = &T> {
+        self.dense.iter_from(self.place(index).unwrap_or(self.dense.len()))
     }
 
     pub(crate) fn insert(&mut self, index: LogIndex, known: T) {
@@ -206,6 +217,9 @@ mod tests {
         for (history, list) in copies {
             assert_eq!(history.latest(usize::MAX), list, "nothing that is done to one is done to a copy");
             assert!(history.iter().rev().eq(list.iter().rev()));
+            for place in [1, CHUNK - 1, CHUNK, CHUNK + 1, list.len(), list.len() + CHUNK] {
+                assert!(history.iter_from(place).eq(list.iter().skip(place)), "from {place}");
+            }
             let mut again = History::default();
             list.iter().for_each(|&element| again.push(element));
             assert_eq!(history, again, "however it came to be");

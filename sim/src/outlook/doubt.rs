@@ -86,10 +86,10 @@ pub(crate) fn settled_membership(world: &World, logs: &Logs<'_>) -> Option<Membe
     }
 
     let informed = world.servers().iter().filter(|server| logs.current(server).contains(committed));
-    let memberships = informed.map(|server| world.server_view(server, 0).membership);
+    let memberships = informed.map(|server| server.membership());
     let mut memberships = memberships.filter(|membership| !membership.voters().is_empty());
     let first = memberships.next()?;
-    (!first.is_joint() && memberships.all(|other| other == first)).then_some(first)
+    (!first.is_joint() && memberships.all(|other| other == first)).then(|| first.clone())
 }
 
 /// Returns the entries in memory, on disks, in unfinished writes and in messages.

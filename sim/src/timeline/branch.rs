@@ -8,6 +8,7 @@ use raftarium_core::Instant;
 use serde::{Deserialize, Serialize};
 
 use super::Timeline;
+use super::landmarks::{Landmark, Landmarks};
 use super::window::Window;
 use crate::model::command::Timed;
 use crate::model::run::Run;
@@ -103,6 +104,7 @@ pub(super) struct Branch {
     own: Vec<Timed>,
     /// The kept records from after the point at which this branch leaves the active one.
     tail: Window,
+    landmarks: Landmarks,
     pub(super) end: Instant,
     /// The first moment whose events are not known yet.
     pub(super) open: Instant,
@@ -136,6 +138,7 @@ impl Tree {
             fork,
             own: Vec::new(),
             tail: Window::default(),
+            landmarks: Landmarks::default(),
             end: Instant::ZERO,
             open: Instant::ZERO,
             records,
@@ -247,6 +250,32 @@ impl Tree {
         }
     }
 
+    /// Returns the landmarks of the active branch and of its ancestors, latest first, each with the position in the trace at
+    /// which its branch begins.
+    pub(super) fn landmarks_of_path(&self) -> impl Iterator<Item = (u64, &Landmarks)> {
+        let branches = self.path.iter().rev().filter_map(|stretch| self.get(stretch.branch));
+        branches.map(|branch| (branch.fork.records, &branch.landmarks))
+    }
+
+    /// Adds a landmark of the active branch.
+    pub(super) fn add_landmark(&mut self, landmark: Landmark) {
+        self.active_mut().landmarks.push(landmark);
+    }
+
+    /// Returns the number of bytes that the landmarks of all branches take.
+    pub(super) fn landmark_bytes(&self) -> usize {
+        self.branches.iter().map(|branch| branch.landmarks.len() * Landmark::BYTES).sum()
+    }
+
+    /// Drops old landmarks of the branches that have the most, until all of them take at most `max` bytes.
+    pub(super) fn drop_landmarks(&mut self, max: usize) {
+        while self.landmark_bytes() > max
+            && let Some(most) = self.branches.iter_mut().max_by_key(|branch| branch.landmarks.len())
+        {
+            most.landmarks.halve();
+        }
+    }
+
     /// Adds a branch that leaves the active one at `fork` and is known until `end`. The new branch becomes the active
     /// one. `commands` and `trace` belong to the branch that was active before.
     pub(super) fn grow(&mut self, fork: Fork, end: Instant, commands: &[Timed], trace: &mut Window) {
@@ -268,6 +297,7 @@ impl Tree {
             fork,
             own: Vec::new(),
             tail: Window::default(),
+            landmarks: Landmarks::default(),
             end,
             open: fork.at,
             records: fork.records,
@@ -370,7 +400,7 @@ impl Timeline {
         }
         let at = self.now().min(end);
         self.tree.switch(to, &mut self.commands, &mut self.trace);
-        self.go_back(|kept| kept.world.now() <= at);
+        self.restore(|kept| kept.world.now() <= at);
         self.seek(at);
         self.tree.drop_tails(self.budget.tails());
         self.trace.shrink(self.world.record_count(), self.budget.records());

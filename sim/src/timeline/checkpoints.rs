@@ -5,12 +5,15 @@ use alloc::vec::Vec;
 
 use super::branch::{BranchId, Stretch};
 use crate::world::World;
+use crate::world::packed::{PackedWorld, Weight};
 
 /// The minimum number of steps between two checkpoints.
 const INTERVAL: u64 = 256;
 /// In a large world, the interval has one step for this number of bytes in a checkpoint. Copying therefore takes at
 /// most a fixed share of the time, however large the world grows.
 const BYTES_PER_STEP: usize = 512;
+/// The interval also has one step for this number of log entries that a checkpoint omits.
+const ENTRIES_PER_STEP: usize = 64;
 /// The weight of an even distribution over the whole run, compared with short gaps near the current moment.
 const EVENNESS: u64 = 8;
 /// The number 1 in the fixed-point fractions below.
@@ -31,17 +34,27 @@ pub(super) struct Checkpoints {
 pub(super) struct Checkpoint {
     /// The branch in which the checkpoint was made.
     branch: BranchId,
-    pub(super) world: World,
+    pub(super) world: PackedWorld,
     /// The number of commands that the world had carried out.
     pub(super) carried_out: usize,
-    /// The number of bytes that no other checkpoint shares.
-    bytes: usize,
+    weight: Weight,
+}
+
+impl Checkpoint {
+    /// Returns the number of steps until the next checkpoint.
+    pub(super) fn interval(&self) -> u64 {
+        interval(self.weight)
+    }
+}
+
+fn interval(Weight { bytes, entries }: Weight) -> u64 {
+    INTERVAL.max((bytes / BYTES_PER_STEP + entries / ENTRIES_PER_STEP) as u64)
 }
 
 impl Checkpoints {
     pub(super) fn new(branch: BranchId, world: World) -> Self {
-        let bytes = world.copy_bytes();
-        Self { kept: vec![Checkpoint { branch, world, carried_out: 0, bytes }], bytes, due: INTERVAL }
+        let (world, weight) = PackedWorld::whole(world);
+        Self { kept: vec![Checkpoint { branch, world, carried_out: 0, weight }], bytes: weight.bytes, due: INTERVAL }
     }
 
     pub(super) const fn bytes(&self) -> usize {
@@ -63,37 +76,44 @@ impl Checkpoints {
     }
 
     /// Adds a checkpoint of `world`, which has followed `path`. Drops other checkpoints if all of them together take
-    /// more than `max` bytes.
-    pub(super) fn keep(&mut self, path: &[Stretch], world: &World, carried_out: usize, max: usize) {
-        let Some(&Stretch { branch, .. }) = path.iter().find(|stretch| world.steps() <= stretch.last_step) else {
+    /// more than `max` bytes. A world that alone takes more gets no checkpoint, and the others stay.
+    pub(super) fn keep(&mut self, path: &[Stretch], world: &mut World, carried_out: usize, max: usize) {
+        let steps = world.steps();
+        let Some(&Stretch { branch, .. }) = path.iter().find(|stretch| steps <= stretch.last_step) else { return };
+        let place = self.kept.partition_point(|kept| (kept.branch, kept.world.steps()) < (branch, steps));
+        if let Some(known) = self.kept.get(place).filter(|kept| (kept.branch, kept.world.steps()) == (branch, steps)) {
+            self.due = steps + known.interval();
             return;
-        };
-        let place = self.kept.partition_point(|kept| (kept.branch, kept.world.steps()) < (branch, world.steps()));
-        let known = self.kept.get(place);
-        if known.is_none_or(|kept| (kept.branch, kept.world.steps()) != (branch, world.steps())) {
-            let bytes = world.copy_bytes();
-            self.kept.insert(place, Checkpoint { branch, world: world.clone(), carried_out, bytes });
-            self.bytes += bytes;
-            self.thin(path, world.steps(), max);
         }
-        self.expect_next(path, world.steps());
+
+        // The next one is due after the same interval whether this one stays or not. Otherwise, each step would try again.
+        let (packed, weight) = PackedWorld::of(world, max.saturating_sub(self.kept[0].weight.bytes));
+        self.due = steps + interval(weight);
+
+        if let Some(world) = packed {
+            self.kept.insert(place, Checkpoint { branch, world, carried_out, weight });
+            self.bytes += weight.bytes;
+            self.thin(path, steps, max);
+        }
     }
 
     /// Calculates when the next checkpoint is due for a world that has made `steps` steps on `path`.
     pub(super) fn expect_next(&mut self, path: &[Stretch], steps: u64) {
         let last = self.latest(path, |kept| kept.world.steps() <= steps);
-        self.due = last.world.steps() + INTERVAL.max((last.bytes / BYTES_PER_STEP) as u64);
+        self.due = last.world.steps() + last.interval();
     }
 
-    /// Returns the latest `wanted` checkpoint on `path`, or the start of the run if there is none.
+    /// Returns the latest `wanted` checkpoint on `path`, or the start of the run if there is none. The wanted
+    /// checkpoints must come before all others.
     pub(super) fn latest(&self, path: &[Stretch], wanted: impl Fn(&Checkpoint) -> bool) -> &Checkpoint {
         let mut found = &self.kept[0];
         for stretch in path {
             let from = self.kept.partition_point(|kept| kept.branch < stretch.branch);
-            let own = self.kept[from..].iter().take_while(|kept| {
+            let own = &self.kept[from..];
+            let count = own.partition_point(|kept| {
                 kept.branch == stretch.branch && kept.world.steps() <= stretch.last_step && wanted(kept)
             });
-            found = own.last().unwrap_or(found);
+            found = own[..count].last().unwrap_or(found);
         }
         found
     }
@@ -106,7 +126,7 @@ impl Checkpoints {
             let is_first = core::mem::take(&mut first);
             is_first || kept.branch != branch || after.is_some_and(|after| kept.world.steps() <= after)
         });
-        self.bytes = self.kept.iter().map(|kept| kept.bytes).sum();
+        self.bytes = self.kept.iter().map(|kept| kept.weight.bytes).sum();
     }
 
     /// Drops checkpoints until the others take at most `max` bytes. The checkpoint whose removal leaves the least
@@ -127,7 +147,7 @@ impl Checkpoints {
                 gap.saturating_mul(ONE) / (near + INTERVAL) + gap.saturating_mul(EVENNESS * ONE) / longest
             };
             let Some(place) = (1..self.kept.len()).min_by_key(|&place| harm(place)) else { return };
-            self.bytes -= self.kept.remove(place).bytes;
+            self.bytes -= self.kept.remove(place).weight.bytes;
         }
     }
 }

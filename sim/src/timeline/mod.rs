@@ -20,19 +20,23 @@
 //!   Checkpoints are close together near the current moment and further apart elsewhere, but no gap is a large part of
 //!   the run. With *k* checkpoints, a jump to any moment replays at most about 5/*k* of the run. A jump back over *d*
 //!   steps replays at most about 40 *d*/*k* steps, or one interval if that is more. An interval is 256 steps, or more
-//!   in a world that takes long to copy.
+//!   in a world that takes long to copy. A world whose checkpoint alone exceeds this half gets no further checkpoints.
+//!   It runs forward as fast as before, but a jump back replays from the last checkpoint that did fit.
 //! - A quarter is for the records around the current moment, without gaps ([`Timeline::all_records`]). Older records
 //!   are dropped. The timeline recomputes them on request ([`Timeline::recall`]), or after a jump to their time.
-//! - A quarter is for the records of the other branches.
+//! - A quarter is for the records of the other branches, and for the faults and elections of the whole run, which
+//!   explanations refer to.
 //!
-//! Copies of a world share all data that only grows, such as the clients' requests and the history of the checks. A
-//! checkpoint therefore takes little more than the servers, their logs and the packets. Logs that are never compacted
-//! make checkpoints larger, so the timeline keeps fewer of them. [`Timeline::memory`] returns the current numbers.
+//! Copies of a world share all data that only grows, such as the clients' requests, the applied entries of the logs and
+//! the history of the checks. A checkpoint therefore takes little more than the state machines and the packets. Many
+//! different keys make checkpoints larger, so the timeline keeps fewer of them. [`Timeline::memory`] returns the current
+//! numbers.
 
 mod branch;
 mod checkpoints;
 #[doc(hidden)]
 pub mod compare;
+mod landmarks;
 mod moment;
 mod recorded;
 mod search;
@@ -59,6 +63,7 @@ use crate::world::view::View;
 pub use branch::{BRANCH_NAME_MAX, BranchError, BranchId, BranchInfo};
 use branch::{Fork, Tree};
 use checkpoints::{Checkpoint, Checkpoints};
+use landmarks::Landmark;
 pub use recorded::Replay;
 pub use search::UnknownRecord;
 use window::Window;
@@ -84,7 +89,17 @@ impl Budget {
     }
 
     const fn tails(self) -> usize {
-        self.0 / 4
+        self.0 / 4 - self.landmarks()
+    }
+
+    const fn landmarks(self) -> usize {
+        self.0 / 16
+    }
+
+    /// The number of dropped records from which a jump forward uses a checkpoint. That empties the kept trace, which a
+    /// page that plays fast still needs.
+    const fn far(self) -> u64 {
+        self.records() as u64 / 16
     }
 }
 
@@ -133,7 +148,8 @@ impl Timeline {
     /// Starts with a world. `first` is a copy of it.
     fn of(mut world: World, mut first: World) -> Self {
         let (beginning, records) = (first.take_records(), world.take_records());
-        let tree = Tree::new(world.record_count());
+        let mut tree = Tree::new(world.record_count());
+        records.iter().filter_map(|record| Landmark::of(record, &[])).for_each(|landmark| tree.add_landmark(landmark));
         let checkpoints = Checkpoints::new(tree.active_id(), first);
         let trace = Window::new(0, records);
         let (commands, budget) = (Vec::new(), Budget(BUDGET));
@@ -168,12 +184,13 @@ impl Timeline {
         self.checkpoints.expect_next(self.tree.path(), self.world.steps());
         self.trace.shrink(self.world.record_count(), self.budget.records());
         self.tree.drop_tails(self.budget.tails());
+        self.tree.drop_landmarks(self.budget.landmarks());
     }
 
     /// Returns the memory use of the history.
     #[must_use]
     pub fn memory(&self) -> Memory {
-        let records_bytes = self.trace.bytes() + self.tree.tail_bytes();
+        let records_bytes = self.trace.bytes() + self.tree.tail_bytes() + self.tree.landmark_bytes();
         Memory { copies: self.checkpoints.count(), copies_bytes: self.checkpoints.bytes(), records_bytes }
     }
 
@@ -247,10 +264,13 @@ impl Timeline {
         self.trace.get(id)
     }
 
-    /// Returns the reason for the decision in a record, if the record is kept.
+    /// Returns the reason for the decision in a record, if the record is kept, or belongs to a fault or an election.
     #[doc(hidden)]
     #[must_use]
     pub fn reason(&self, id: RecordId) -> Option<&Reason> {
+        if self.trace.get(id).is_none() {
+            return self.reason_of_landmark(id);
+        }
         self.trace.decision(id).map(|decision| &decision.reason)
     }
 
@@ -290,11 +310,22 @@ impl Timeline {
     /// [`RUN_END`].
     pub fn seek(&mut self, at: Instant) {
         let at = at.min(self.world.last_moment());
-        if at < self.now() {
-            self.go_back(|kept| kept.world.now() <= at);
+        let is_far = if at < self.now() {
+            self.restore(|kept| kept.world.now() <= at);
+            self.trace.all().first().is_none_or(|first| first.at > at)
+        } else {
+            self.skip_towards(at) && !self.trace.reaches(self.world.record_count())
+        };
+
+        // The steps from the checkpoint on produce the records before `at`, which saves a second replay.
+        if is_far {
+            self.trace = Window::new(self.world.record_count(), Vec::new());
         }
         while self.step_until(at) {}
         self.world.rest_until(at);
+        if is_far {
+            self.recall_if_few();
+        }
         self.arrive();
     }
 
@@ -419,11 +450,23 @@ impl Timeline {
     }
 
     /// Restores the latest `wanted` checkpoint.
-    fn go_back(&mut self, wanted: impl Fn(&Checkpoint) -> bool) {
+    fn restore(&mut self, wanted: impl Fn(&Checkpoint) -> bool) {
         let path = self.tree.path();
         let kept = self.checkpoints.latest(path, wanted);
-        (self.world, self.carried_out) = (kept.world.clone(), kept.carried_out);
+        (self.world, self.carried_out) = (kept.world.unpack(), kept.carried_out);
         self.checkpoints.expect_next(path, self.world.steps());
+    }
+
+    /// Restores the last checkpoint up to the later moment `at`, if that saves enough steps. Returns whether it did.
+    fn skip_towards(&mut self, at: Instant) -> bool {
+        let kept = self.checkpoints.latest(self.tree.path(), |kept| kept.world.now() <= at);
+        let dropped = kept.world.record_count().saturating_sub(self.trace.end());
+        let skips = kept.world.steps() >= self.world.steps() + kept.interval()
+            && (dropped == 0 || dropped >= self.budget.far());
+        if skips {
+            self.restore(|kept| kept.world.now() <= at);
+        }
+        skips
     }
 
     fn step_until(&mut self, limit: Instant) -> bool {
@@ -431,12 +474,25 @@ impl Timeline {
             return false;
         }
         let count = self.world.record_count();
+        self.keep_landmarks();
         self.trace.take(self.world.fresh_records(), count, self.budget.records());
         self.trace.add_decisions(self.world.decisions());
         if self.checkpoints.is_due(self.world.steps()) {
-            self.checkpoints.keep(self.tree.path(), &self.world, self.carried_out, self.budget.checkpoints());
+            self.checkpoints.keep(self.tree.path(), &mut self.world, self.carried_out, self.budget.checkpoints());
         }
         true
+    }
+
+    /// Keeps the landmarks of the last step, unless it was played before.
+    fn keep_landmarks(&mut self) {
+        for landmark in
+            self.world.last_records().iter().filter_map(|record| Landmark::of(record, self.world.decisions()))
+        {
+            if landmark.id().0 >= self.known_records() {
+                self.tree.add_landmark(landmark);
+                self.tree.drop_landmarks(self.budget.landmarks());
+            }
+        }
     }
 
     /// Returns the check up to the last moment whose events and commands have all happened.

@@ -47,7 +47,7 @@ impl Timeline {
             return Err(UnknownRecord { given: id, known });
         }
         if self.world.record_count() > id.0 {
-            self.go_back(|kept| kept.world.record_count() <= id.0 || kept.world.steps() == 0);
+            self.restore(|kept| kept.world.record_count() <= id.0 || kept.world.steps() == 0);
         }
         while self.world.record_count() <= id.0 && self.step_until(RUN_END) {}
         self.arrive();
@@ -119,8 +119,7 @@ impl Timeline {
         let mut causes: Vec<Record> = self.causes(id).into_iter().cloned().collect();
         while let Some(next) = causes.last().map_or(Some(id), |last| last.cause) {
             // Follow the causes through all recomputed records before recomputing more.
-            let kept = self.checkpoints.latest(self.tree.path(), |kept| kept.world.record_count() <= next.0);
-            let first = if next.0 < self.beginning.len() as u64 { 0 } else { kept.world.record_count() };
+            let first = self.start_of_replay(next);
             let piece = self.recall(first..next.0 + 1);
             let record = |id: RecordId| piece.get(usize::try_from(id.0.checked_sub(first)?).ok()?).cloned();
             let before = causes.len();
@@ -130,6 +129,12 @@ impl Timeline {
             }
         }
         causes
+    }
+
+    /// Returns the first record that is recomputed on the way to the record `id`.
+    pub(crate) fn start_of_replay(&self, id: RecordId) -> u64 {
+        let kept = self.checkpoints.latest(self.tree.path(), |kept| kept.world.record_count() <= id.0);
+        if id.0 < self.beginning.len() as u64 { 0 } else { kept.world.record_count() }
     }
 
     /// Passes each step and its records to `observe`, from a moment before a record on, while it returns `true`.
@@ -146,7 +151,7 @@ impl Timeline {
             steps = if is_before { world.steps() } else { steps };
             is_before
         });
-        let (mut world, mut carried_out) = (kept.world.clone(), kept.carried_out);
+        let (mut world, mut carried_out) = (kept.world.unpack(), kept.carried_out);
         while world.steps() < steps {
             world.step_with(&self.commands, &mut carried_out, RUN_END).then_some(())?;
         }
@@ -155,7 +160,7 @@ impl Timeline {
 
     /// Goes to the state after a known number of steps.
     pub(super) fn seek_step(&mut self, steps: u64) {
-        self.go_back(|kept| kept.world.steps() <= steps);
+        self.restore(|kept| kept.world.steps() <= steps);
         while self.world.steps() < steps && self.step_until(RUN_END) {}
         self.arrive();
     }
@@ -166,6 +171,13 @@ impl Timeline {
         self.trace = self.recompute(&(wanted..count));
     }
 
+    /// Recomputes the last records before the current moment, if only few of them are kept.
+    pub(super) fn recall_if_few(&mut self) {
+        if (self.records().len() as u64) < AROUND {
+            self.recall_around(self.world.record_count());
+        }
+    }
+
     fn kept(&self, places: &Range<u64>) -> Option<&[Record]> {
         let all_there = self.trace.reaches(places.start) && self.trace.reaches(places.end);
         all_there.then(|| &self.trace.from(places.start)[..usize::try_from(places.end - places.start).unwrap_or(0)])
@@ -174,7 +186,7 @@ impl Timeline {
     /// Continues the run from a checkpoint while `observe` returns `true`. Passes each step and its records to
     /// `observe`.
     pub(super) fn go_on(&self, kept: &Checkpoint, mut observe: impl FnMut(&World, &[Record]) -> bool) {
-        let (mut world, mut carried_out) = (kept.world.clone(), kept.carried_out);
+        let (mut world, mut carried_out) = (kept.world.unpack(), kept.carried_out);
         while world.step_with(&self.commands, &mut carried_out, RUN_END) {
             let fresh = core::mem::take(world.fresh_records());
             if !observe(&world, &fresh) {

@@ -45,7 +45,7 @@ fn every_checkpoint_continues_to_the_same_trace(part: Part) {
     for (seed, timeline) in worlds(part.seeds(0..24, 4)) {
         let (hash, steps) = (timeline.hash(), timeline.world.steps());
         for kept in timeline.checkpoints.all() {
-            let (mut world, mut carried_out) = (kept.world.clone(), kept.carried_out);
+            let (mut world, mut carried_out) = (kept.world.unpack(), kept.carried_out);
             while world.steps() < steps && world.step_with(&timeline.commands, &mut carried_out, RUN_END) {
                 world.fresh_records().clear();
             }

@@ -8,6 +8,7 @@
 
 use alloc::collections::VecDeque;
 
+use raftarium_core::sorted::Sorted;
 use raftarium_core::{Instant, NodeId};
 
 use crate::model::address::ClientId;
@@ -36,12 +37,6 @@ pub(crate) struct QueuedRequest {
     pub(crate) op: Op,
 }
 
-impl QueuedRequest {
-    fn allows(&self, client: ClientId) -> bool {
-        self.client.is_none_or(|wanted| wanted == client)
-    }
-}
-
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Item {
     request: QueuedRequest,
@@ -52,8 +47,9 @@ struct Item {
 pub(crate) struct Backlog {
     /// All requests that were ever queued, oldest first.
     items: History<Item>,
-    /// The positions of the items that still wait.
-    waiting: VecDeque<usize>,
+    /// The positions of the items that still wait, by their [client](QueuedRequest::client). A free client therefore need not
+    /// look at the requests of the others.
+    waiting: Sorted<Option<ClientId>, VecDeque<usize>>,
 }
 
 impl Backlog {
@@ -62,23 +58,25 @@ impl Backlog {
         if self.items.is_empty() {
             return 0;
         }
-        self.items.copy_bytes() + self.waiting.len() * size_of::<usize>()
+        self.items.copy_bytes() + self.waiting.values().map(VecDeque::len).sum::<usize>() * size_of::<usize>()
     }
 
     /// Whether no request waits.
     pub(crate) fn is_empty(&self) -> bool {
-        self.waiting.is_empty()
+        self.waiting.values().all(VecDeque::is_empty)
     }
 
     pub(crate) fn push(&mut self, request: QueuedRequest) {
-        self.waiting.push_back(self.items.len());
+        self.waiting.entry(request.client).or_default().push_back(self.items.len());
         self.items.push(Item { request, status: QueueStatus::Waiting });
     }
 
     /// Returns the oldest waiting request that `client` may send, and marks it as sent with `id`.
     pub(crate) fn take(&mut self, client: ClientId, id: RequestId) -> Option<QueuedRequest> {
-        let first = self.waiting.iter().position(|&place| self.items[place].request.allows(client))?;
-        let item = self.items.get_mut(self.waiting.remove(first)?)?;
+        let oldest = |queue| Some((*self.waiting.get(&queue)?.front()?, queue));
+        let (place, queue) = [None, Some(client)].into_iter().filter_map(oldest).min()?;
+        self.waiting.get_mut(&queue)?.pop_front();
+        let item = self.items.get_mut(place)?;
 
         item.status = QueueStatus::Sent(id);
         Some(item.request.clone())
@@ -86,13 +84,15 @@ impl Backlog {
 
     /// Drops the waiting requests that none of the `busy` clients may send.
     pub(crate) fn drop_stranded(&mut self, busy: &[ClientId], now: Instant) {
-        for place in core::mem::take(&mut self.waiting) {
-            if busy.iter().any(|&client| self.items[place].request.allows(client)) {
-                self.waiting.push_back(place);
-            } else if let Some(item) = self.items.get_mut(place) {
-                item.status = QueueStatus::Dropped(now);
+        self.waiting.retain(|client, places| {
+            let has_sender = client.map_or(!busy.is_empty(), |client| busy.contains(&client));
+            if !has_sender {
+                for &place in &*places {
+                    self.items.get_mut(place).into_iter().for_each(|item| item.status = QueueStatus::Dropped(now));
+                }
             }
-        }
+            has_sender
+        });
     }
 
     /// Returns the state of the last request that was queued at this time.

@@ -298,8 +298,9 @@ impl Clients {
     /// Handles the timeout of a request: the client gives up or retries.
     pub(crate) fn patience_ends(&mut self, environment: &mut Environment, checks: &mut Checks, id: RequestId) {
         let (at, servers, patience) = (environment.now, self.servers, self.patience);
-        let waits = |request: &&mut Request| request.status == RequestStatus::Waiting;
-        let Some(client) = self.request(id).filter(waits).map(|request| request.client) else { return };
+        // Most requests are long answered. Access for changes would copy them, because checkpoints share them.
+        let waiting = self.requests.get(id.0 as usize).filter(|request| request.status == RequestStatus::Waiting);
+        let Some(client) = waiting.map(|request| request.client) else { return };
         let retries = self.retries(client);
         let Some(request) = self.request(id) else { return };
         match retries {

@@ -88,7 +88,10 @@ pub(crate) fn check(world: &World, to_come: &[Timed], at: Instant, command: &Com
     if at > RUN_END {
         return Err(CommandError::TooFar { given: at, latest: RUN_END });
     }
-    world.names().after(to_come, at).check(command)
+
+    // Further servers never make a command invalid, so only a failure needs a search of all commands to come.
+    let names = world.names();
+    names.check(command).or_else(|_| names.after(to_come, at).check(command))
 }
 
 impl World {

@@ -45,6 +45,10 @@ impl Recorder {
         core::mem::take(&mut self.fresh)
     }
 
+    pub(crate) fn last_records(&self) -> &[Record] {
+        &self.fresh
+    }
+
     pub(crate) const fn fresh(&mut self) -> &mut Vec<Record> {
         &mut self.fresh
     }

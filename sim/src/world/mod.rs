@@ -15,6 +15,7 @@ pub(crate) mod execute;
 pub(crate) mod members;
 mod mend;
 mod network;
+pub(crate) mod packed;
 pub(crate) mod packet;
 mod playback;
 mod queue;
@@ -280,6 +281,12 @@ impl World {
         (1..=self.setup.clients).contains(&client.0).then(|| self.clients.retries(client))
     }
 
+    /// Returns the clients that wait for no answer, and have nothing more to send.
+    #[doc(hidden)]
+    pub fn free_clients(&self) -> impl Iterator<Item = ClientId> {
+        (1..=self.setup.clients).map(ClientId).filter(|&client| !self.clients.is_busy(client))
+    }
+
     /// Returns the approximate number of bytes that a copy does not share with the original.
     pub(crate) fn copy_bytes(&self) -> usize {
         let environment = self.environment.queue.copy_bytes() + self.environment.network.copy_bytes();
@@ -345,6 +352,11 @@ impl World {
     }
 
     /// Returns the records that have not been removed yet.
+    pub(crate) fn last_records(&self) -> &[Record] {
+        self.environment.recorder.last_records()
+    }
+
+    /// Returns the same records, so that the caller can remove them.
     pub(crate) const fn fresh_records(&mut self) -> &mut Vec<Record> {
         self.environment.recorder.fresh()
     }

@@ -8,8 +8,7 @@ use alloc::vec::Vec;
 use core::time::Duration;
 
 use raftarium_core::{
-    Deadline, DurableState, EntryId, Instant, LogIndex, Membership, Node, NodeId, Payload, Progress, ProgressState,
-    Role, Term,
+    Deadline, Entry, EntryId, Instant, LogIndex, Membership, Node, NodeId, Payload, Progress, ProgressState, Role, Term,
 };
 use serde::{Deserialize, Serialize};
 
@@ -22,12 +21,12 @@ use crate::model::log_command::LogCommand;
 use crate::model::manual::{UNNAMED_KEY, is_manual};
 use crate::model::op::Op;
 use crate::model::packet::{Glimpse, PacketClass, PacketId};
-use crate::model::request::Request;
+use crate::model::request::{Request, RequestId};
 use crate::model::rule::{Check, Violation};
 use crate::model::text;
 use crate::model::trace::TraceHash;
 use crate::world::World;
-use crate::world::server::{Process, Running, Server};
+use crate::world::server::{Process, Server};
 
 /// The state of a world at one moment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -284,13 +283,28 @@ impl World {
     #[doc(hidden)]
     #[must_use]
     pub fn view_of_last(&self, count: usize) -> View {
+        self.view_with(self.servers().iter().map(|server| self.server_view(server, count)).collect(), count)
+    }
+
+    /// Returns the state of the world without the parts that grow with the run. It has no state machines and only the last
+    /// request, and each log begins with its last committed entry.
+    pub(crate) fn outline(&self) -> View {
+        let outline = |server: &Server| {
+            let is_committed = |entry: &Entry| entry.id.index <= server.commit() || self.checks.is_committed(entry.id);
+            let open = server.entries().iter().rev().take_while(|entry| !is_committed(entry)).count();
+            self.server_without_state(server, open + 1)
+        };
+        self.view_with(self.servers().iter().map(outline).collect(), 1)
+    }
+
+    fn view_with(&self, servers: Vec<ServerView>, count: usize) -> View {
         let (merged, merge_bytes) = self.merged();
         let mut view = View {
             now: self.now(),
             step: self.steps(),
             records: self.record_count(),
             hash: self.hash(),
-            servers: self.servers().iter().map(|server| self.server_view(server, count)).collect(),
+            servers,
             packets: self.packets().collect(),
             cuts: self.cuts(),
             links: self.unusual_links(),
@@ -321,13 +335,32 @@ impl World {
         entries
     }
 
+    /// Returns a request, if a complete view would have it.
+    pub(crate) fn shown_request(&self, id: RequestId) -> Option<&Request> {
+        self.requests().get(id.0 as usize).filter(|request| self.stand_in(&request.op).is_none())
+    }
+
     pub(crate) fn server_view(&self, server: &Server, count: usize) -> ServerView {
+        let pair = |(key, value): (&str, &str)| PairView { key: key.into(), value: value.into() };
+        let state = server.kv().map_or_else(Vec::new, |kv| kv.iter().map(pair).collect());
+        ServerView { state, ..self.server_without_state(server, count) }
+    }
+
+    fn server_without_state(&self, server: &Server, count: usize) -> ServerView {
         let (local, share) = self.local(server.id);
-        let mut view = server.view(self.now(), local_view(&local, share), count);
-        for entry in &mut view.log {
-            entry.committed = entry.committed || self.checks.is_committed(entry.id);
-            self.add_given_command(entry);
-        }
+        let log = last(server.entries(), count).iter().map(|entry| self.entry_view(server, entry)).collect();
+        server.view(self.now(), local_view(&local, share), log)
+    }
+
+    /// Returns the view of an entry in the log of `server`.
+    pub(crate) fn entry_view(&self, server: &Server, entry: &Entry) -> EntryView {
+        let index = entry.id.index;
+        let durable = server.node().is_none_or(|node| index <= node.durable_index());
+        let committed = index <= server.commit() || self.checks.is_committed(entry.id);
+        let applied = server.node().is_some_and(|node| index <= node.applied_index());
+
+        let mut view = entry_view(entry, server.is_recorded, durable, committed, applied);
+        self.add_given_command(&mut view);
         view
     }
 
@@ -380,7 +413,13 @@ pub fn entry_at(server: &ServerView, index: LogIndex) -> Option<&EntryView> {
 }
 
 impl Server {
-    pub(crate) fn view(&self, now: Instant, local: LocalView, count: usize) -> ServerView {
+    /// Returns the commit index, or the durable one while the server is down.
+    fn commit(&self) -> LogIndex {
+        self.node().map_or(self.disk.durable().hard_state, Node::hard_state).commit
+    }
+
+    /// Returns the view of the server, without its state machine.
+    fn view(&self, now: Instant, local: LocalView, log: Vec<EntryView>) -> ServerView {
         let writes = u32::try_from(self.disk.under_way()).unwrap_or(u32::MAX);
         let (id, boots) = (self.id, self.boots);
         let clock = ClockView { reads: self.clock.read(now), drift_ppm: self.clock.drift_ppm() };
@@ -389,7 +428,6 @@ impl Server {
             Process::Down => {
                 let durable = self.disk.durable();
                 let hard = durable.hard_state;
-                let log = last(&durable.entries, count).iter();
                 ServerView {
                     id,
                     role: None,
@@ -399,14 +437,12 @@ impl Server {
                     commit: hard.commit,
                     applied: LogIndex::ZERO,
                     base: durable.base,
-                    log: log
-                        .map(|entry| entry_view(entry, self.is_recorded, true, entry.id.index <= hard.commit, false))
-                        .collect(),
+                    log,
                     deadline: None,
                     votes: Vec::new(),
                     followers: Vec::new(),
                     lease: None,
-                    membership: Membership::clone(durable_membership(durable)),
+                    membership: self.disk.membership().clone(),
                     writes,
                     state: Vec::new(),
                     boots,
@@ -418,13 +454,8 @@ impl Server {
                 }
             }
             Process::Up(running) => {
-                let Running { node, machine, .. } = running.as_ref();
+                let node = &running.node;
                 let hard = node.hard_state();
-                let (durable, applied) = (node.durable_index(), node.applied_index());
-                let view = |entry: &raftarium_core::Entry| {
-                    let index = entry.id.index;
-                    entry_view(entry, self.is_recorded, index <= durable, index <= hard.commit, index <= applied)
-                };
                 ServerView {
                     id,
                     role: Some(node.role()),
@@ -432,20 +463,16 @@ impl Server {
                     vote: hard.vote,
                     leader: node.leader(),
                     commit: hard.commit,
-                    applied,
+                    applied: node.applied_index(),
                     base: node.log().snapshot(),
-                    log: last(node.log().after_snapshot(), count).iter().map(view).collect(),
+                    log,
                     deadline: node.deadline().map(|deadline| self.in_world_time(deadline)),
                     votes: node.votes().map(|(from, granted)| VoteView { from, granted }).collect(),
                     followers: node.followers().iter().map(follower_view).collect(),
                     lease: node.lease().map(|until| self.clock.when(until)),
                     membership: node.membership().clone(),
                     writes,
-                    state: machine
-                        .kv
-                        .iter()
-                        .map(|(key, value)| PairView { key: key.into(), value: value.into() })
-                        .collect(),
+                    state: Vec::new(),
                     boots,
                     paused,
                     clock,
@@ -482,24 +509,7 @@ impl Server {
     }
 }
 
-/// Returns the last membership in the log, or the one from before the log.
-fn durable_membership(durable: &DurableState) -> &Membership {
-    fn in_entry(entry: &raftarium_core::Entry) -> Option<&Membership> {
-        match &entry.payload {
-            Payload::Membership(membership) => Some(membership),
-            Payload::NoOp | Payload::Command(_) => None,
-        }
-    }
-    durable.entries.iter().rev().find_map(in_entry).unwrap_or(&durable.membership)
-}
-
-fn entry_view(
-    entry: &raftarium_core::Entry,
-    is_recorded: bool,
-    durable: bool,
-    committed: bool,
-    applied: bool,
-) -> EntryView {
+fn entry_view(entry: &Entry, is_recorded: bool, durable: bool, committed: bool, applied: bool) -> EntryView {
     let (op, membership, command) = match &entry.payload {
         Payload::NoOp => (None, None, None),
         Payload::Command(bytes) if is_recorded => (None, None, Some(text::command(bytes))),

@@ -39,6 +39,20 @@ impl Node {
     ///
     /// If this server is the leader, or if no other server can become the leader. The node is unchanged then.
     pub fn request_snapshot(&mut self, now: Instant) -> Result<(), SnapshotError> {
+        self.check_snapshot_request()?;
+        self.advance_time(now);
+
+        if !core::mem::replace(&mut self.snapshot_requested, true)
+            && let Some(leader) = self.leader()
+        {
+            self.send(leader, Body::SnapshotRequest { least: self.applying });
+        }
+        Ok(())
+    }
+
+    /// Returns the error that [`Self::request_snapshot`] would return.
+    #[doc(hidden)]
+    pub fn check_snapshot_request(&self) -> Result<(), SnapshotError> {
         if self.is_leader() {
             return Err(SnapshotError::Leads { term: self.current_term() });
         }
@@ -46,13 +60,6 @@ impl Node {
         let mut voters = membership.voters().iter().chain(membership.outgoing());
         if membership.is_voter(self.id) && voters.all(|&voter| voter == self.id) {
             return Err(SnapshotError::OnlyVoter);
-        }
-        self.advance_time(now);
-
-        if !core::mem::replace(&mut self.snapshot_requested, true)
-            && let Some(leader) = self.leader()
-        {
-            self.send(leader, Body::SnapshotRequest { least: self.applying });
         }
         Ok(())
     }

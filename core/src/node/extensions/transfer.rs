@@ -34,15 +34,7 @@ impl Node {
     ///
     /// If this server is not the leader, or if `to` is this server or not a voter. The node is unchanged then.
     pub fn transfer_leadership(&mut self, now: Instant, to: NodeId) -> Result<(), TransferError> {
-        if !self.is_leader() {
-            return Err(TransferError::NotLeader { leader: self.leader() });
-        }
-        if to == self.id {
-            return Err(TransferError::ToSelf);
-        }
-        if !self.membership().is_voter(to) {
-            return Err(TransferError::NotVoter { to });
-        }
+        self.check_transfer(to)?;
         self.advance_time(now);
 
         // A repeated request doesn't extend the time for which proposals are refused.
@@ -57,6 +49,21 @@ impl Node {
         self.report(|| Event::TransferStarted { to });
         self.schedule_replication();
         self.continue_transfer();
+        Ok(())
+    }
+
+    /// Returns the error that [`Self::transfer_leadership`] would return.
+    #[doc(hidden)]
+    pub fn check_transfer(&self, to: NodeId) -> Result<(), TransferError> {
+        if !self.is_leader() {
+            return Err(TransferError::NotLeader { leader: self.leader() });
+        }
+        if to == self.id {
+            return Err(TransferError::ToSelf);
+        }
+        if !self.membership().is_voter(to) {
+            return Err(TransferError::NotVoter { to });
+        }
         Ok(())
     }
 

@@ -5,6 +5,7 @@
 //! log gives the same answers. Second, no answer names an earlier entry than one that was acknowledged before the call
 //! (Herlihy and Wing, 1990; dissertation §6.3 and §6.4).
 
+use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -32,8 +33,8 @@ pub struct LogCheck {
     /// Whether the state is unknown, because some entries were never seen to be applied.
     gap: bool,
     entries: Sorted<LogIndex, Arc<Replayed>>,
-    /// The recent values of each key.
-    values: Sorted<String, Arc<Vec<Version>>>,
+    /// The recent values of each key. The keys have no limit, and arrive in any order.
+    values: BTreeMap<String, Arc<Vec<Version>>>,
     requests: Sorted<RequestId, Arc<Asked>>,
 }
 

@@ -101,7 +101,7 @@ pub(super) fn last_round(look: &Look<'_>, id: NodeId) -> Option<Record> {
         TraceEvent::Started { .. } | TraceEvent::Node { event: Event::BecameLeader { .. }, .. } => Some(false),
         _ => None,
     };
-    let last = look.last(&|record| record.what.server() == Some(id) && is_start(record).is_some());
+    let last = look.landmark(&|record| record.what.server() == Some(id) && is_start(record).is_some());
     last.filter(|record| is_start(record) == Some(true))
 }
 
@@ -173,17 +173,15 @@ pub(super) fn before(look: &Look<'_>, stood: &Record, id: NodeId) -> Vec<Cause> 
     };
     match reason {
         ElectionReason::Transfer => {
-            let chain = look.chain(stood.id);
-            let by = chain.iter().find(|record| {
+            let by = look.chain(stood.id).find(|record| {
                 matches!(&record.what, TraceEvent::Commanded(Command::Transfer { .. }))
                     || matches!(&record.what, TraceEvent::Node { event: Event::TransferStarted { .. }, .. })
             });
-            causes.extend(by.or(chain.get(1)).map(|by| look.told(by)));
+            causes.extend(by.or_else(|| look.cause_of(stood)).map(|by| look.told(&by)));
         }
         ElectionReason::Requested => {
-            let chain = look.chain(stood.id);
-            let by = chain.iter().find(|record| matches!(record.what, TraceEvent::Commanded(_)));
-            causes.extend(by.map(|by| look.told(by)));
+            let by = look.chain(stood.id).find(|record| matches!(record.what, TraceEvent::Commanded(_)));
+            causes.extend(by.map(|by| look.told(&by)));
         }
         ElectionReason::Timeout => {
             causes.extend(expired(look, stood, id));

@@ -48,10 +48,11 @@ fn obstacles(look: &Look<'_>, server: &ServerView, entry: &EntryView) -> Result<
         return otherwise(format!("Entry {} is committed, and {} knows it.", id.index, server.id));
     }
     let knows = |other: &&ServerView| other.id != server.id && other.role.is_some() && other.commit >= id.index;
-    if let Some(other) = look.view.servers.iter().find(|other| knows(other) && term_at(other, id.index).is_some()) {
+    if let Some(other) = look.view.servers.iter().find(|other| knows(other) && term_at(look, other, id.index).is_some())
+    {
         return Ok(elsewhere(look, server, other, id));
     }
-    let has = |leader: &&ServerView| term_at(leader, id.index) == Some(id.term);
+    let has = |leader: &&ServerView| term_at(look, leader, id.index) == Some(id.term);
     let Some(leader) = look.leaders().filter(has).max_by_key(|leader| leader.term) else {
         let mut causes = no_leader_has_it(look, id, place);
         causes.extend(cut_off(look, server));
@@ -66,7 +67,7 @@ fn at_leader(look: &Look<'_>, leader: &ServerView, id: EntryId) -> Vec<Cause> {
     let Some(reason @ Reason::Copies { copies, .. }) = &count(id.index) else { return Vec::new() };
 
     let words = format!("{} ({}).", because(leader.id, reason), section(reason));
-    let began = look.last_event(leader.id, &|event| appended(event, id));
+    let began = look.last_log_event(leader.id, &|event| appended(event, id));
     let about = Thing::Entry { server: leader.id, index: id.index };
     let mut causes = Vec::from([Cause::new(words, about).when(began.as_ref())]);
 
@@ -84,10 +85,10 @@ fn at_leader(look: &Look<'_>, leader: &ServerView, id: EntryId) -> Vec<Cause> {
     // An old entry with enough copies waits for the copies of the leader's first own entry.
     if id.term < leader.term
         && copies.is_enough()
-        && let Some(first) = leader.log.iter().find(|own| own.id.term == leader.term)
-        && let Some(Reason::Copies { copies, .. }) = count(first.id.index)
+        && let Some(first) = first_own(look, leader)
+        && let Some(Reason::Copies { copies, .. }) = count(first.index)
     {
-        causes.extend(lacks(look, leader, &missing(leader, &copies), first.id));
+        causes.extend(lacks(look, leader, &missing(leader, &copies), first));
     }
     causes
 }
@@ -108,11 +109,17 @@ fn missing(leader: &ServerView, copies: &Share) -> Vec<NodeId> {
 
 /// Returns the term of a server's entry at an index. `None` if the entry does not exist, or is in the snapshot and not
 /// its last one.
-fn term_at(server: &ServerView, index: LogIndex) -> Option<Term> {
+fn term_at(look: &Look<'_>, server: &ServerView, index: LogIndex) -> Option<Term> {
     if server.base.index == index {
         return Some(server.base.term);
     }
-    server.log.iter().find(|entry| entry.id.index == index).map(|entry| entry.id.term)
+    look.id_at(server, index).map(|id| id.term)
+}
+
+/// Returns a leader's first entry of its own term. No entry of another term follows it.
+fn first_own(look: &Look<'_>, leader: &ServerView) -> Option<EntryId> {
+    let log = look.log(leader);
+    log.get(log.partition_point(|entry| entry.id.term != leader.term)).map(|entry| entry.id)
 }
 
 fn appended(event: &Event, id: EntryId) -> bool {
@@ -121,9 +128,9 @@ fn appended(event: &Event, id: EntryId) -> bool {
 
 /// Explains an entry at an index that `other` knows to be committed.
 fn elsewhere(look: &Look<'_>, server: &ServerView, other: &ServerView, id: EntryId) -> Vec<Cause> {
-    let same = term_at(other, id.index) == Some(id.term);
-    let committed =
-        look.last_event(other.id, &|event| matches!(event, Event::Committed { through } if through.index >= id.index));
+    let same = term_at(look, other, id.index) == Some(id.term);
+    let committed = look
+        .last_log_event(other.id, &|event| matches!(event, Event::Committed { through } if through.index >= id.index));
     let there = Thing::Entry { server: other.id, index: id.index };
     if !same {
         let words = format!(
@@ -131,10 +138,10 @@ fn elsewhere(look: &Look<'_>, server: &ServerView, other: &ServerView, id: Entry
             id.index, other.id
         );
         let mut causes = [Cause::new(words, there).when(committed.as_ref())].to_vec();
-        let has = |other: &&ServerView| other.log.iter().any(|entry| entry.id == id);
+        let has = |other: &&ServerView| look.has(other, id);
         let holders: Vec<NodeId> = look.view.servers.iter().filter(has).map(|other| other.id).collect();
         let mine = Thing::Entry { server: server.id, index: id.index };
-        let kept = look.last_event(server.id, &|event| appended(event, id));
+        let kept = look.last_log_event(server.id, &|event| appended(event, id));
         let words = format!("Only {} this entry of term {} in the log.", subject(&holders, "has", "have"), id.term);
         causes.push(Cause::new(words, mine).when(kept.as_ref()));
         causes.extend(
@@ -172,7 +179,7 @@ fn cut_off(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
 
 /// Explains an entry that no running leader has in its log.
 fn no_leader_has_it(look: &Look<'_>, id: EntryId, place: Thing) -> Vec<Cause> {
-    let has = |server: &&ServerView| server.log.iter().any(|entry| entry.id == id);
+    let has = |server: &&ServerView| look.has(server, id);
     let holders: Vec<NodeId> = look.view.servers.iter().filter(has).map(|server| server.id).collect();
     let Some(leader) = look.leader() else {
         let words = format!(
@@ -183,10 +190,10 @@ fn no_leader_has_it(look: &Look<'_>, id: EntryId, place: Thing) -> Vec<Cause> {
         causes.extend(super::leader::none(look).unwrap_or_default());
         return causes;
     };
-    let words = match leader.log.iter().find(|entry| entry.id.index == id.index) {
+    let words = match look.id_at(leader, id.index) {
         Some(entry) => format!(
             "{} is the leader of term {}, and has an entry of term {} at index {} instead (§5.3).",
-            leader.id, leader.term, entry.id.term, id.index
+            leader.id, leader.term, entry.term, id.index
         ),
         None if leader.base.index >= id.index => {
             format!(
@@ -208,7 +215,7 @@ fn no_leader_has_it(look: &Look<'_>, id: EntryId, place: Thing) -> Vec<Cause> {
 
 /// Explains that there is a newer leader, of which the leader with the entry does not know.
 fn outdated(look: &Look<'_>, leader: &ServerView, newer: &ServerView, id: EntryId) -> Cause {
-    let fate = match term_at(newer, id.index) {
+    let fate = match term_at(look, newer, id.index) {
         Some(term) if term == id.term => "It also has the entry.",
         Some(_) => "It has another entry there (§5.3).",
         None => "It does not have the entry.",
@@ -223,17 +230,16 @@ fn outdated(look: &Look<'_>, leader: &ServerView, newer: &ServerView, id: EntryI
 /// Explains that a leader counts copies only for entries of the current term.
 fn of_earlier_term(look: &Look<'_>, leader: &ServerView) -> Cause {
     let elected = look.election_of(leader.id, leader.term);
-    let first = leader.log.iter().find(|entry| entry.id.term == leader.term);
+    let first = first_own(look, leader);
     let until = match first {
         Some(first) => {
-            format!("entry {}, its first of term {}", first.id.index, leader.term)
+            format!("entry {}, its first of term {}", first.index, leader.term)
         }
         None => {
             format!("an entry of term {}", leader.term)
         }
     };
     let words = format!("An entry of an earlier term is committed once {} commits {until} (§5.4.2).", leader.id);
-    let about =
-        first.map_or(Thing::Server(leader.id), |first| Thing::Entry { server: leader.id, index: first.id.index });
+    let about = first.map_or(Thing::Server(leader.id), |first| Thing::Entry { server: leader.id, index: first.index });
     Cause::new(words, about).when(elected.as_ref())
 }

@@ -16,7 +16,7 @@ use crate::world::view::ServerView;
 
 /// Describes the current moment of `timeline`.
 pub(crate) fn effects(timeline: &Timeline) -> Vec<Cause> {
-    let view = timeline.view();
+    let view = timeline.world().outline();
     let look = Look::new(timeline, &view);
     let Some(leader) = look.leader().filter(|leader| !view.members().is_outdated(leader)) else {
         let mut causes = leader::none(&look).unwrap_or_else(|_| outdated_leader(&look));
@@ -28,8 +28,8 @@ pub(crate) fn effects(timeline: &Timeline) -> Vec<Cause> {
     let mut causes = Vec::from([count(leader, &confirming)]);
     causes.extend(broken_disks(&look));
     causes.push(Cause::new(commit_rule(&confirming), Thing::Cluster));
-    for behind in view.servers.iter().filter(|it| it.role.is_some() && server::is_behind(&view, it)) {
-        causes.extend(server::lags(&look, behind).unwrap_or_default());
+    for running in view.servers.iter().filter(|it| it.role.is_some()) {
+        causes.extend(server::lags(&look, running).unwrap_or_default());
     }
     causes.truncate(CAUSES_MAX);
     causes

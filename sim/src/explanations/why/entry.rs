@@ -24,7 +24,7 @@ pub(super) fn not_durable(look: &Look<'_>, server: &ServerView, entry: &EntryVie
     } else {
         format!("{id} has entry {index} in memory, and its disk has not finished writing it.")
     };
-    let appended = look.last_event(id, &|event| holds(event, index));
+    let appended = look.last_log_event(id, &|event| holds(event, index));
     causes.push(Cause::new(words, about).when(appended.as_ref()));
     let began = look.last(&|record| {
         matches!(&record.what, TraceEvent::WriteBegan { server, entries, .. } if *server == id && *entries > 0)
@@ -32,9 +32,7 @@ pub(super) fn not_durable(look: &Look<'_>, server: &ServerView, entry: &EntryVie
     causes.extend(began.filter(|_| server.writes > 0).map(|began| look.told(&began)));
     causes.extend(disk(look, server));
     causes.extend(server::paused(look, server));
-    if let Some(chain) = appended.map(|appended| look.chain(appended.id)) {
-        causes.extend(chain.get(1).map(|arrived| look.told(arrived)));
-    }
+    causes.extend(appended.and_then(|appended| look.cause_of(&appended)).map(|arrived| look.told(&arrived)));
     Ok(causes)
 }
 
@@ -78,7 +76,7 @@ pub(super) fn not_applied(look: &Look<'_>, server: &ServerView, entry: &EntryVie
         return Ok(causes);
     }
     let committed =
-        look.last_event(id, &|event| matches!(event, Event::Committed { through } if through.index >= index));
+        look.last_log_event(id, &|event| matches!(event, Event::Committed { through } if through.index >= index));
     let words = format!(
         "{id} knows that entry {index} is committed, but has applied its log only up to entry {}.",
         server.applied
@@ -88,12 +86,17 @@ pub(super) fn not_applied(look: &Look<'_>, server: &ServerView, entry: &EntryVie
         let words = format!("{id} applies only entries that are on its disk, and this one is not there yet.");
         causes.push(Cause::new(words, about));
         causes.extend(not_durable(look, server, entry)?);
-    } else if let Some(first) = server.log.iter().find(|first| !first.durable) {
-        let words = format!("The disk of {id} is still writing the entries from {} on.", first.id.index);
+    } else if let Some(first) = first_not_durable(look, server) {
+        let words = format!("The disk of {id} is still writing the entries from {first} on.");
         causes.push(Cause::new(words, Thing::Server(id)));
     }
     causes.extend(server::paused(look, server));
     Ok(causes)
+}
+
+fn first_not_durable(look: &Look<'_>, server: &ServerView) -> Option<LogIndex> {
+    let first = look.node(server.id)?.durable_index().max(server.base.index).next();
+    look.id_at(server, first).map(|id| id.index)
 }
 
 /// Explains why an entry is no longer in a log.
@@ -111,10 +114,10 @@ pub(super) fn gone(look: &Look<'_>, server: &ServerView, index: LogIndex) -> Res
         TraceEvent::Crashed { server: of, .. } => *of == id && !survives(look, record, server, index),
         _ => false,
     };
-    let appended = |before: RecordId| look.event_before(before, id, &|event| holds(event, index));
+    let appended = |before: RecordId| look.log_event_before(before, id, &|event| holds(event, index));
     let mut first = appended(RecordId(look.view.records));
     // If there is another entry now, the question is about the one before.
-    if server.log.iter().any(|entry| entry.id.index == index) {
+    if look.id_at(server, index).is_some() {
         first = first.and_then(|now| appended(now.id));
     }
     let mut found = None;
@@ -136,7 +139,7 @@ pub(super) fn gone(look: &Look<'_>, server: &ServerView, index: LogIndex) -> Res
     let mut causes = [look.told(&found)].to_vec();
     if let TraceEvent::Node { event: event @ Event::Truncated { by, .. }, .. } = &found.what {
         causes.extend(look.timeline.reason(found.id).map(|compared| Cause::new(reason::rule(event, compared), about)));
-        let elected = look.last_before(found.id, &|record| {
+        let elected = look.landmark_before(found.id, &|record| {
             matches!(&record.what, TraceEvent::Node { event: Event::BecameLeader { term }, .. } if *term == by.term)
         });
         causes.extend(elected.map(|elected| look.told(&elected)));
@@ -157,6 +160,6 @@ fn survives(look: &Look<'_>, crash: &Record, server: &ServerView, index: LogInde
     };
     match look.timeline.records().iter().find(starts).map(|record| &record.what) {
         Some(TraceEvent::Started { last, .. }) => *last >= index,
-        Some(_) | None => server.log.iter().any(|entry| entry.id.index == index),
+        Some(_) | None => look.id_at(server, index).is_some(),
     }
 }

@@ -105,7 +105,7 @@ enum Gap {
 fn silence(look: &Look<'_>, stood: &Record, id: NodeId) -> Vec<Cause> {
     let is_elected =
         |record: &Record| matches!(&record.what, TraceEvent::Node { event: Event::BecameLeader { .. }, .. });
-    let Some(elected) = look.last_before(stood.id, &is_elected) else {
+    let Some(elected) = look.landmark_before(stood.id, &is_elected) else {
         return [Cause::new("No server had been elected leader by then.", Thing::Cluster)].to_vec();
     };
     let heard = look.last_before(stood.id, &|record| accepted_from(look, record, id).is_some());

@@ -80,15 +80,16 @@ fn lack(look: &Look<'_>, leader: &ServerView, id: NodeId, entry: EntryId) -> Opt
     let server = look.find(id)?;
     let itself = Thing::Server(id);
     if server.role.is_none() {
-        let crashed = look.last(&|record| matches!(&record.what, TraceEvent::Crashed { server, .. } if *server == id));
+        let crashed =
+            look.landmark(&|record| matches!(&record.what, TraceEvent::Crashed { server, .. } if *server == id));
         return Some((Lack::Down, crashed, itself));
     }
     if server.paused {
         let paused = look.done(&|command| matches!(command, Command::Pause { server } if *server == id));
         return Some((Lack::Paused, paused, itself));
     }
-    let has = server.base.index >= entry.index || server.log.iter().any(|own| own.id == entry);
-    let durable = server.base.index >= entry.index || server.log.iter().any(|own| own.id == entry && own.durable);
+    let has = server.base.index >= entry.index || look.has(server, entry);
+    let durable = server.base.index >= entry.index || look.copy_of(server, entry).is_some_and(|own| own.durable);
     let way = |(from, to)| Thing::Link { from, to };
     if !has && look.is_cut(there.0, there.1) {
         return Some((Lack::CutThere, look.cut_by(there.0, there.1), way(there)));

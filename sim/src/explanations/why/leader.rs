@@ -21,11 +21,11 @@ pub(super) fn none(look: &Look<'_>) -> Result<Vec<Cause>, NotSo> {
     }
     let mut causes = Vec::new();
     let elected =
-        look.last(&|record| matches!(&record.what, TraceEvent::Node { event: Event::BecameLeader { .. }, .. }));
+        look.landmark(&|record| matches!(&record.what, TraceEvent::Node { event: Event::BecameLeader { .. }, .. }));
     if let Some(TraceEvent::Node { server: id, event: Event::BecameLeader { term } }) =
         elected.as_ref().map(|elected| &elected.what)
     {
-        let ended = look.last(&|record| {
+        let ended = look.landmark(&|record| {
             matches!(&record.what,
                 TraceEvent::Crashed { server, .. }
                 | TraceEvent::Node { server, event: Event::SteppedDown { was: Role::Leader, .. } } if server == id)

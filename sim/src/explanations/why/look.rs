@@ -1,10 +1,16 @@
 //! Access to the current state, and searches back through the trace.
+//!
+//! Neither gets slower as the run grows. The view is only an outline, and entries are looked up in the world. A search for a
+//! fault or an election reads the timeline's landmarks, and a search for another record ends at the [`HORIZON`].
 
 use alloc::format;
+use alloc::rc::Rc;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::cell::RefCell;
+use core::ops::Range;
 
-use raftarium_core::{Event, Instant, Node, NodeId, Role, Term};
+use raftarium_core::{Entry, EntryId, Event, Instant, LogIndex, Node, NodeId, Role, Term};
 
 use super::{Cause, Thing};
 use crate::model::address::Address;
@@ -14,12 +20,12 @@ use crate::model::reason;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::story::sentence;
 use crate::timeline::Timeline;
-use crate::world::view::{ServerView, View};
+use crate::world::disk::entry_in;
+use crate::world::server::Server;
+use crate::world::view::{EntryView, ServerView, View};
 
-/// The number of records to recompute at a time if a search leaves the kept part of the trace.
-const PIECE: u64 = 4_096;
-/// The maximum number of times to do so.
-const PIECES: usize = 8;
+/// The number of records to recompute if a search leaves the kept part of the trace.
+const HORIZON: u64 = 32_768;
 
 /// The maximum number of records between the arrival of a message and the receiver's first reaction.
 const REACTION: u64 = 200;
@@ -27,7 +33,10 @@ const REACTION: u64 = 200;
 /// The current state and the trace that led to it.
 pub(super) struct Look<'a> {
     pub(super) timeline: &'a Timeline,
+    /// The [outline](crate::World::outline) of the world. Its logs lack the older entries.
     pub(super) view: &'a View,
+    /// The parts of the trace that were recomputed so far. None of them is empty.
+    recalled: RefCell<Vec<Rc<Vec<Record>>>>,
 }
 
 /// A condition for the records in a search.
@@ -35,7 +44,7 @@ type Wanted<'a> = &'a dyn Fn(&Record) -> bool;
 
 impl<'a> Look<'a> {
     pub(super) const fn new(timeline: &'a Timeline, view: &'a View) -> Self {
-        Self { timeline, view }
+        Self { timeline, view, recalled: RefCell::new(Vec::new()) }
     }
 
     pub(super) fn find(&self, id: NodeId) -> Option<&'a ServerView> {
@@ -44,6 +53,32 @@ impl<'a> Look<'a> {
 
     pub(super) fn node(&self, id: NodeId) -> Option<&Node> {
         self.machine(id)?.node()
+    }
+
+    /// Returns the whole log of a server.
+    pub(super) fn log(&self, server: &ServerView) -> &[Entry] {
+        self.machine(server.id).map_or(&[], Server::entries)
+    }
+
+    /// Returns the ID of a server's entry at an index.
+    pub(super) fn id_at(&self, server: &ServerView, index: LogIndex) -> Option<EntryId> {
+        entry_in(self.log(server), index).map(|entry| entry.id)
+    }
+
+    /// Whether an entry is in the log of a server.
+    pub(super) fn has(&self, server: &ServerView, id: EntryId) -> bool {
+        self.id_at(server, id.index) == Some(id)
+    }
+
+    /// Returns a server's entry at an index.
+    pub(super) fn entry_at(&self, server: NodeId, index: LogIndex) -> Option<EntryView> {
+        let server = self.machine(server)?;
+        Some(self.timeline.world().entry_view(server, entry_in(server.entries(), index)?))
+    }
+
+    /// Returns a server's copy of an entry.
+    pub(super) fn copy_of(&self, server: &ServerView, id: EntryId) -> Option<EntryView> {
+        self.entry_at(server.id, id.index).filter(|own| own.id == id)
     }
 
     /// Returns the leader with the highest term.
@@ -68,32 +103,61 @@ impl<'a> Look<'a> {
         if let Some(found) = kept[..count].iter().rev().find(before) {
             return Some(found.clone());
         }
+
         let mut end = first.min(id.0);
-        for _ in 0..PIECES {
-            if end == 0 {
-                break;
+        let horizon = end.saturating_sub(HORIZON);
+        while end > horizon {
+            let piece = self.recall(end - 1..end);
+            if let Some(found) = piece.iter().rev().skip_while(|record| record.id.0 >= end).find(before) {
+                return Some(found.clone());
             }
-            let start = end.saturating_sub(PIECE);
-            let piece = self.timeline.recall(start..end);
-            if let Some(found) = piece.into_iter().rev().find(|record| before(&record)) {
-                return Some(found);
-            }
-            end = start;
+            end = piece.first()?.id.0;
         }
         None
     }
 
+    /// Returns the last `wanted` record up to the current moment. Only faults, elections and other landmarks may be wanted.
+    pub(super) fn landmark(&self, wanted: Wanted<'_>) -> Option<Record> {
+        self.landmark_before(RecordId(self.view.records), wanted)
+    }
+
+    /// Returns the last `wanted` landmark before `id`.
+    pub(super) fn landmark_before(&self, id: RecordId, wanted: Wanted<'_>) -> Option<Record> {
+        match self.timeline.last_landmark(id, wanted) {
+            Ok(found) => found.cloned(),
+            Err(_) => self.last_before(id, wanted),
+        }
+    }
+
+    /// Returns a part of the trace that contains `places`. A search goes on with the records nearby, so the part also has
+    /// those that the replay passes anyway.
+    fn recall(&self, places: Range<u64>) -> Rc<Vec<Record>> {
+        let has_all = |piece: &&Rc<Vec<Record>>| {
+            piece[0].id.0 <= places.start && places.end <= piece[0].id.0 + piece.len() as u64
+        };
+        if let Some(piece) = self.recalled.borrow().iter().find(has_all) {
+            return Rc::clone(piece);
+        }
+
+        let start = self.timeline.start_of_replay(RecordId(places.start)).max(places.start.saturating_sub(HORIZON));
+        let piece = Rc::new(self.timeline.recall(start..places.end + REACTION));
+        if !piece.is_empty() {
+            self.recalled.borrow_mut().push(Rc::clone(&piece));
+        }
+        piece
+    }
+
     /// Calls `see` with each record after `after` and before `before`, oldest first. Omits records that are too far back.
     pub(super) fn each(&self, after: RecordId, before: RecordId, see: &mut dyn FnMut(&Record)) {
-        let least = before.0.saturating_sub(PIECE * PIECES as u64);
+        let least = before.0.saturating_sub(HORIZON);
         let places = (after.0 + 1).max(least)..before.0;
         let first = self.timeline.first_record().0;
         let kept = self.timeline.records();
         let place = |id: u64| usize::try_from(id.saturating_sub(first)).unwrap_or(usize::MAX).min(kept.len());
         if places.start >= first {
             kept[place(places.start)..place(places.end).max(place(places.start))].iter().for_each(see);
-        } else {
-            self.timeline.recall(places).iter().for_each(see);
+        } else if !places.is_empty() {
+            self.recall(places.clone()).iter().filter(|record| places.contains(&record.id.0)).for_each(see);
         }
     }
 
@@ -110,16 +174,27 @@ impl<'a> Look<'a> {
         ignored
     }
 
-    /// Returns the last `wanted` event of a server's node.
+    /// Returns the last `wanted` event of a server's node, among the landmarks.
     pub(super) fn last_event(&self, id: NodeId, wanted: &dyn Fn(&Event) -> bool) -> Option<Record> {
-        self.last(
-            &|record| matches!(&record.what, TraceEvent::Node { server, event } if *server == id && wanted(event)),
-        )
+        self.event_before(RecordId(self.view.records), id, wanted)
     }
 
     pub(super) fn event_before(&self, before: RecordId, id: NodeId, wanted: &dyn Fn(&Event) -> bool) -> Option<Record> {
-        let is_it = |record: &Record| matches!(&record.what, TraceEvent::Node { server, event } if *server == id && wanted(event));
-        self.last_before(before, &is_it)
+        self.landmark_before(before, &|record| event_of(record, id).is_some_and(wanted))
+    }
+
+    /// Returns the last `wanted` event of a server's node about its entries. These events are no landmarks.
+    pub(super) fn last_log_event(&self, id: NodeId, wanted: &dyn Fn(&Event) -> bool) -> Option<Record> {
+        self.log_event_before(RecordId(self.view.records), id, wanted)
+    }
+
+    pub(super) fn log_event_before(
+        &self,
+        before: RecordId,
+        id: NodeId,
+        wanted: &dyn Fn(&Event) -> bool,
+    ) -> Option<Record> {
+        self.last_before(before, &|record| event_of(record, id).is_some_and(wanted))
     }
 
     /// Returns the record that caused `record`.
@@ -131,12 +206,20 @@ impl<'a> Look<'a> {
         if let Some(kept) = self.timeline.record(id) {
             return Some(kept.clone());
         }
-        self.timeline.recall(id.0..id.0 + 1).into_iter().next()
+        let piece = self.recall(id.0..id.0 + 1);
+        piece.get(usize::try_from(id.0.checked_sub(piece.first()?.id.0)?).ok()?).cloned()
     }
 
-    /// Returns a record and its chain of causes back to the first one.
-    pub(super) fn chain(&self, id: RecordId) -> Vec<Record> {
-        self.timeline.all_causes(id)
+    /// Returns a record and its chain of causes, as far as the caller reads it. Each heartbeat causes the next one, so a
+    /// chain can be as long as the run, and ends at the horizon.
+    pub(super) fn chain(&self, id: RecordId) -> impl Iterator<Item = Record> {
+        let horizon = id.min(self.timeline.first_record()).0.saturating_sub(HORIZON);
+        let mut next = Some(id);
+        core::iter::from_fn(move || {
+            let record = self.record(next.filter(|id| id.0 >= horizon)?)?;
+            next = record.cause;
+            Some(record)
+        })
     }
 
     /// Returns the sending of a packet, given the record of its arrival or loss.
@@ -165,7 +248,7 @@ impl<'a> Look<'a> {
     /// Returns the command that cut a link, if it was cut right before `id`. Later commands may have cut it again.
     pub(super) fn cut_before(&self, id: RecordId, from: NodeId, to: NodeId) -> Option<Record> {
         let about = |record: &Record| commanded(record).and_then(|command| cuts(command, from, to));
-        let last = |id| self.last_before(id, &|record| about(record).is_some());
+        let last = |id| self.landmark_before(id, &|record| about(record).is_some());
         let mut found = None;
         let mut end = id;
         while let Some(cut) = last(end).filter(|record| about(record) == Some(true)) {
@@ -182,7 +265,7 @@ impl<'a> Look<'a> {
             let ends = matches!(record.what, TraceEvent::Crashed { .. });
             (record.what.server() == Some(server) && (starts || ends)).then_some(ends)
         };
-        self.last_before(id, &|record| about(record).is_some()).filter(|record| about(record) == Some(true))
+        self.landmark_before(id, &|record| about(record).is_some()).filter(|record| about(record) == Some(true))
     }
 
     /// Returns the command that paused a server, if it was paused right before `id`.
@@ -194,12 +277,12 @@ impl<'a> Look<'a> {
             let ends = matches!(&record.what, TraceEvent::Crashed { server: which, .. } if *which == server);
             (pauses || goes_on || ends).then_some(pauses)
         };
-        self.last_before(id, &|record| about(record).is_some()).filter(|record| about(record) == Some(true))
+        self.landmark_before(id, &|record| about(record).is_some()).filter(|record| about(record) == Some(true))
     }
 
-    /// Returns the last `wanted` command that was carried out.
+    /// Returns the last `wanted` command that was carried out. It must not be for a client.
     pub(super) fn done(&self, wanted: &dyn Fn(&Command) -> bool) -> Option<Record> {
-        self.last(&|record| commanded(record).is_some_and(wanted))
+        self.landmark(&|record| commanded(record).is_some_and(wanted))
     }
 
     /// Tells the decision in a record, with its compared values and the source of its rule.
@@ -213,6 +296,14 @@ impl<'a> Look<'a> {
     pub(super) fn told(&self, record: &Record) -> Cause {
         let words = self.decision(record).unwrap_or_else(|| sentence(record, self.timeline.records()));
         Cause::new(words, about(record)).when(Some(record))
+    }
+}
+
+/// Returns the event in a record of the node of `id`.
+fn event_of(record: &Record, id: NodeId) -> Option<&Event> {
+    match &record.what {
+        TraceEvent::Node { server, event } if *server == id => Some(event),
+        _ => None,
     }
 }
 

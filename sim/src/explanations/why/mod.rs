@@ -180,7 +180,7 @@ pub enum NotSo {
 ///
 /// If the subject does not exist, or the question does not apply to it.
 pub fn why(timeline: &Timeline, question: Question) -> Result<Explanation, NotSo> {
-    let view = timeline.view();
+    let view = timeline.world().outline();
     let look = Look::new(timeline, &view);
     let Question { asks, about } = question;
     let mut causes = match (asks, about) {
@@ -195,13 +195,13 @@ pub fn why(timeline: &Timeline, question: Question) -> Result<Explanation, NotSo
         (Asks::Down, Thing::Server(id)) => server::down(&look, look.server(id)?),
         (Asks::Lags, Thing::Server(id)) => server::lags(&look, look.server(id)?),
         (Asks::NotCommitted, Thing::Entry { server, index }) => {
-            committed::is_not(&look, look.server(server)?, look.entry(server, index)?)
+            committed::is_not(&look, look.server(server)?, &look.entry(server, index)?)
         }
         (Asks::NotApplied, Thing::Entry { server, index }) => {
-            entry::not_applied(&look, look.server(server)?, look.entry(server, index)?)
+            entry::not_applied(&look, look.server(server)?, &look.entry(server, index)?)
         }
         (Asks::NotDurable, Thing::Entry { server, index }) => {
-            entry::not_durable(&look, look.server(server)?, look.entry(server, index)?)
+            entry::not_durable(&look, look.server(server)?, &look.entry(server, index)?)
         }
         (Asks::Gone, Thing::Entry { server, index }) => entry::gone(&look, look.server(server)?, index),
         (Asks::Sent, Thing::Packet(id)) => packet::sent(&look, id),
@@ -353,9 +353,8 @@ impl Look<'_> {
         self.timeline.world().servers().iter().find(|server| server.id == id)
     }
 
-    fn entry(&self, server: NodeId, index: LogIndex) -> Result<&EntryView, NotSo> {
-        let found = self.find(server).and_then(|server| server.log.iter().find(|entry| entry.id.index == index));
-        found.ok_or(NotSo::Unknown { given: Thing::Entry { server, index } })
+    fn entry(&self, server: NodeId, index: LogIndex) -> Result<EntryView, NotSo> {
+        self.entry_at(server, index).ok_or(NotSo::Unknown { given: Thing::Entry { server, index } })
     }
 
     fn packet(&self, id: PacketId) -> Result<&PacketView, NotSo> {
@@ -364,8 +363,7 @@ impl Look<'_> {
     }
 
     fn request(&self, id: RequestId) -> Result<&Request, NotSo> {
-        let found = self.view.requests.iter().find(|request| request.id == id);
-        found.ok_or(NotSo::Unknown { given: Thing::Request(id) })
+        self.timeline.world().shown_request(id).ok_or(NotSo::Unknown { given: Thing::Request(id) })
     }
 }
 

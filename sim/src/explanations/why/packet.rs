@@ -63,7 +63,7 @@ pub(super) fn sent(look: &Look<'_>, id: PacketId) -> Result<Vec<Cause>, NotSo> {
         look.last_before(sent.id, &|record| record.id == cause || decided(record)).filter(|found| found.id != cause)
     });
     causes.extend(decided.map(|decided| look.told(&decided)));
-    causes.extend(look.chain(sent.id).iter().skip(1).take(BACK - 1).map(|record| look.told(record)));
+    causes.extend(look.chain(sent.id).skip(1).take(BACK - 1).map(|record| look.told(&record)));
     Ok(causes)
 }
 
@@ -80,12 +80,12 @@ pub(super) fn lost(look: &Look<'_>, id: PacketId) -> Result<Vec<Cause>, NotSo> {
             LossReason::Cut => look.cut_before(lost.id, from, to),
             LossReason::ReceiverDown => look.crash_before(lost.id, to),
             LossReason::Dropped => look.cause_of(&lost),
-            LossReason::Chance => look.last_before(lost.id, &|record| sets(record, from, to)),
-            LossReason::Filtered => look.last_before(lost.id, &|record| {
+            LossReason::Chance => look.landmark_before(lost.id, &|record| sets(record, from, to)),
+            LossReason::Filtered => look.landmark_before(lost.id, &|record| {
                 matches!(&record.what, TraceEvent::Commanded(Command::Filter { from: a, to: b, both, .. }) if (*a, *b) == (from, to) || *both && (*b, *a) == (from, to))
             }),
             LossReason::Forged | LossReason::Repeated => {
-                look.last_before(lost.id, &|record| matches!(commanded(record), Some(Command::Protect { .. })))
+                look.landmark_before(lost.id, &|record| matches!(commanded(record), Some(Command::Protect { .. })))
             }
             LossReason::QueueFull | LossReason::Unexplained => None,
         };

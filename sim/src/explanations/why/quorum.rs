@@ -29,7 +29,7 @@ pub(super) fn out_of_reach(look: &Look<'_>, server: Option<&ServerView>) -> Opti
                 "{} out of service, but an election needs the votes of {needed} of {of} voters (§5.2).",
                 subject(&out, "is", "are"),
             );
-            let last = look.last(&|record| out.iter().any(|id| stops(record, *id)));
+            let last = look.landmark(&|record| out.iter().any(|id| stops(record, *id)));
             return Some(Cause::new(words, Thing::Cluster).when(last.as_ref()));
         }
         let far: Vec<NodeId> = voters.iter().copied().filter(|id| stopped(id) || cut(id)).collect();

@@ -98,7 +98,7 @@ fn whereabouts(look: &Look<'_>, request: &Request) -> Vec<Cause> {
     match stage {
         Some(RequestPhase::Appended(entry)) => causes.extend(of_entry(look, asked, entry)),
         Some(RequestPhase::Forwarded) => {
-            let passed = look.last_event(asked, &|event| matches!(event, Event::ProposalForwarded { .. }));
+            let passed = look.last_log_event(asked, &|event| matches!(event, Event::ProposalForwarded { .. }));
             let words = format!("{asked} is not the leader. It has forwarded the request, and waits for the reply.");
             causes.push(Cause::new(words, Thing::Server(asked)).when(passed.as_ref()));
             causes.extend(paused);
@@ -146,7 +146,7 @@ fn forgotten(look: &Look<'_>, request: &Request, arrival: Option<&Record>, pause
         return [Cause::new(words, about).when(Some(&answered))].to_vec();
     }
     let entry = entry_of(look, arrival, asked, &request.op);
-    let crashed = look.last(&|record| {
+    let crashed = look.landmark(&|record| {
         record.id > arrival.id && matches!(&record.what, TraceEvent::Crashed { server, .. } if *server == asked)
     });
     let mut causes = Vec::new();
@@ -174,15 +174,15 @@ fn forgotten(look: &Look<'_>, request: &Request, arrival: Option<&Record>, pause
 
 /// Names the content of an entry. A client that retries in a session first asks for the session.
 fn noun(look: &Look<'_>, entry: EntryId) -> &'static str {
-    let mut all = look.view.servers.iter().flat_map(|server| &server.log);
-    let opens = all.find(|own| own.id == entry).is_some_and(|own| own.op.is_none());
+    let opens =
+        look.view.servers.iter().find_map(|server| look.copy_of(server, entry)).is_some_and(|own| own.op.is_none());
     if opens { "the request for a session" } else { "the request" }
 }
 
 /// Tells whether the entry of a request is committed, although nobody answers the client.
 fn fate(look: &Look<'_>, asked: NodeId, entry: EntryId) -> Cause {
-    let holders = look.view.servers.iter().filter(|server| server.log.iter().any(|own| own.id == entry));
-    let committed = holders.clone().any(|server| server.log.iter().any(|own| own.id == entry && own.committed));
+    let holders = look.view.servers.iter().filter(|server| look.has(server, entry));
+    let committed = holders.clone().any(|server| look.copy_of(server, entry).is_some_and(|own| own.committed));
     let ids: Vec<NodeId> = holders.map(|server| server.id).collect();
     let index = entry.index;
     let words = if committed {
@@ -242,8 +242,8 @@ fn entry_of(look: &Look<'_>, arrival: &Record, server: NodeId, op: &Op) -> Optio
             && matches!(&record.what, TraceEvent::Node { server: of, event: Event::Appended { .. } } if *of == server)
     })?;
     let TraceEvent::Node { event: Event::Appended { last, .. }, .. } = appended.what else { return None };
-    let mut all = look.view.servers.iter().flat_map(|server| &server.log);
-    let is_it = |own: &&EntryView| own.id == last && own.op.as_ref().is_none_or(|own| own == op);
+    let mut all = look.view.servers.iter().filter_map(|server| look.copy_of(server, last));
+    let is_it = |own: &EntryView| own.op.as_ref().is_none_or(|own| own == op);
     all.find(is_it).map(|own| own.id)
 }
 
@@ -251,8 +251,7 @@ fn entry_of(look: &Look<'_>, arrival: &Record, server: NodeId, op: &Op) -> Optio
 fn of_entry(look: &Look<'_>, id: NodeId, entry: EntryId) -> Vec<Cause> {
     let Some(server) = look.find(id) else { return Vec::new() };
     let place = Thing::Entry { server: id, index: entry.index };
-    let found = server.log.iter().find(|own| own.id == entry);
-    match found {
+    match &look.copy_of(server, entry) {
         Some(own) if !server.knows_committed(own.id.index) => {
             let words = format!(
                 "{id} appended {} as entry {}, and answers when it is committed and applied (§5.3, §8).",

@@ -180,7 +180,7 @@ impl VoteExchange {
         if look.find(voter).is_none_or(|server| server.role.is_none()) {
             let crashed =
                 |record: &Record| matches!(&record.what, TraceEvent::Crashed { server, .. } if *server == voter);
-            return (Silence::Down, look.last(&crashed));
+            return (Silence::Down, look.landmark(&crashed));
         }
         if look.find(voter).is_some_and(|server| server.paused) {
             let paused = look.done(&|command| matches!(command, Command::Pause { server } if *server == voter));

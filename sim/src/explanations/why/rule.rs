@@ -26,7 +26,7 @@ pub(super) fn broken(look: &Look<'_>, number: u32) -> Result<Vec<Cause>, NotSo> 
     let mut causes = [Cause::new(words, about).when(after.as_ref())].to_vec();
     let mut faults: Vec<Cause> = Vec::new();
     let mut end = violation.after;
-    while let Some(fault) = look.last_before(end, &|record| commanded(record).is_some_and(is_fault)) {
+    while let Some(fault) = look.landmark_before(end, &|record| commanded(record).is_some_and(is_fault)) {
         faults.push(look.told(&fault));
         end = fault.id;
         if faults.len() == FAULTS {
@@ -38,7 +38,7 @@ pub(super) fn broken(look: &Look<'_>, number: u32) -> Result<Vec<Cause>, NotSo> 
     causes.extend(changed_rules(look));
     let chain = look.chain(violation.after);
     let room = CAUSES_MAX.saturating_sub(causes.len() + faults.len().min(FAULTS));
-    causes.extend(chain.iter().take(room).map(|record| look.told(record)));
+    causes.extend(chain.take(room).map(|record| look.told(&record)));
     causes.extend(faults);
     Ok(causes)
 }

@@ -11,7 +11,7 @@ use super::{Cause, NotSo, Thing, otherwise};
 use crate::model::command::Command;
 use crate::model::trace::{Record, TraceEvent};
 use crate::story::count;
-use crate::world::view::{ServerView, View};
+use crate::world::view::{ServerView, View, entry_at};
 
 pub(super) fn down(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, NotSo> {
     if server.role.is_some() {
@@ -29,7 +29,7 @@ pub(super) fn stopped(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
             | TraceEvent::StartRefused { server, .. }
             | TraceEvent::StartImpossible { server, .. } if *server == id)
     };
-    let Some(last) = look.last(&ended) else {
+    let Some(last) = look.landmark(&ended) else {
         return [Cause::new(format!("{id} has crashed."), about)].to_vec();
     };
     let mut causes = [look.told(&last)].to_vec();
@@ -42,7 +42,7 @@ pub(super) fn stopped(look: &Look<'_>, server: &ServerView) -> Vec<Cause> {
     if server.corruption.is_none() && matches!(last.what, TraceEvent::Crashed { .. }) {
         let words = format!(
             "It has not been restarted since. Its disk has {}.",
-            count(server.log.len() as u64, "entry", "entries")
+            count(look.log(server).len() as u64, "entry", "entries")
         );
         causes.push(Cause::new(words, about));
     }
@@ -60,10 +60,10 @@ pub(super) fn trigger(look: &Look<'_>, stop: &Record, id: NodeId) -> Option<Reco
         TraceEvent::DiskFull { server } => *server == id,
         _ => false,
     };
-    let by = look.chain(stop.id).into_iter().skip(1).find(stops);
+    let by = look.chain(stop.id).skip(1).find(stops);
     // The chain of causes does not contain `CrashAfter`, because a later output of the server triggers the crash.
     let fused = |record: &Record| matches!(&record.what, TraceEvent::Commanded(Command::CrashAfter { server, .. }) if *server == id);
-    by.or_else(|| look.last_before(stop.id, &fused))
+    by.or_else(|| look.landmark_before(stop.id, &fused))
 }
 
 /// Explains that a server is paused, if it is.
@@ -83,18 +83,21 @@ pub(super) fn last_of(server: &ServerView) -> EntryId {
 pub(super) fn is_behind(view: &View, server: &ServerView) -> bool {
     let leads = |other: &&ServerView| other.role == Some(Role::Leader) && other.id != server.id;
     let leader = view.servers.iter().filter(leads).max_by_key(|leader| leader.term);
+    let has = |id: EntryId| id.index <= server.base.index || entry_at(server, id.index).is_some_and(|own| own.id == id);
     leader.is_some_and(|leader| {
         leader.term >= server.term
             && server.role != Some(Role::Leader)
             && leader.membership.has(server.id)
-            && first_missing(leader, server).is_some()
+            && leader.log.iter().any(|entry| !has(entry.id))
     })
 }
 
 /// Returns the leader's first entry that a server does not have.
-fn first_missing(leader: &ServerView, server: &ServerView) -> Option<EntryId> {
-    let has = |id: EntryId| id.index <= server.base.index || server.log.iter().any(|own| own.id == id);
-    leader.log.iter().map(|entry| entry.id).find(|id| !has(*id))
+fn first_missing(look: &Look<'_>, leader: &ServerView, server: &ServerView) -> Option<EntryId> {
+    // Both logs are ordered by index, so one pass compares them.
+    let mut own = look.log(server).iter().map(|entry| entry.id);
+    let mut needed = look.log(leader).iter().map(|entry| entry.id).filter(|id| id.index > server.base.index);
+    needed.find(|id| own.find(|own| own.index >= id.index) != Some(*id))
 }
 
 pub(super) fn lags(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, NotSo> {
@@ -110,7 +113,7 @@ pub(super) fn lags(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, N
             leader.term
         ));
     }
-    let Some(missing) = first_missing(leader, server) else {
+    let Some(missing) = first_missing(look, leader, server) else {
         return otherwise(format!("{id} has all entries of {leads}, the leader of term {}.", leader.term));
     };
     let (ours, theirs) = (last_of(server), last_of(leader));
@@ -132,7 +135,7 @@ pub(super) fn lags(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, N
         )
     };
     let about = Thing::Entry { server: leader.id, index: missing.index };
-    let appended = look.last_event(leader.id, &|event| {
+    let appended = look.last_log_event(leader.id, &|event| {
         matches!(event, raftarium_core::Event::Appended { first, last }
             if (*first..=last.index).contains(&missing.index))
     });

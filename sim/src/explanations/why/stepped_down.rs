@@ -23,7 +23,7 @@ pub(super) fn last(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, N
         TraceEvent::Crashed { server, .. } => *server == id && led_before(look, record, id).is_some(),
         _ => false,
     };
-    let Some(record) = look.last(&ends) else {
+    let Some(record) = look.landmark(&ends) else {
         return otherwise(format!("As far as is known, {id} has not stepped down as leader."));
     };
     let TraceEvent::Node { event: Event::SteppedDown { was, term, reason }, .. } = &record.what else {
@@ -47,14 +47,14 @@ pub(super) fn last(look: &Look<'_>, server: &ServerView) -> Result<Vec<Cause>, N
             let began =
                 |record: &Record| matches!(&record.what, TraceEvent::WriteBegan { server, .. } if *server == id);
             causes.extend(look.last_before(record.id, &began).map(|began| look.told(&began)));
-            causes.extend(look.last_before(record.id, &stalled).map(|stalled| look.told(&stalled)));
+            causes.extend(look.landmark_before(record.id, &stalled).map(|stalled| look.told(&stalled)));
         }
         StepDownReason::Removed => {
             let changed =
                 |event: &Event| matches!(event, Event::MembershipChanged { membership } if !membership.is_voter(id));
             causes.extend(look.event_before(record.id, id, &changed).map(|changed| look.told(&changed)));
             let asked = |record: &Record| matches!(&record.what, TraceEvent::Commanded(Command::ChangeMembership { server, .. }) if *server == id);
-            causes.extend(look.last_before(record.id, &asked).map(|asked| look.told(&asked)));
+            causes.extend(look.landmark_before(record.id, &asked).map(|asked| look.told(&asked)));
         }
     }
     Ok(causes)
@@ -67,7 +67,7 @@ fn led_before(look: &Look<'_>, record: &Record, id: NodeId) -> Option<Term> {
         | TraceEvent::Started { server, .. } => *server == id,
         _ => false,
     };
-    match look.last_before(record.id, &changes)?.what {
+    match look.landmark_before(record.id, &changes)?.what {
         TraceEvent::Node { event: Event::BecameLeader { term }, .. } => Some(term),
         _ => None,
     }
@@ -92,7 +92,10 @@ fn later_term(look: &Look<'_>, record: &Record, from: NodeId, term: Term) -> Vec
     let own = look.event_before(record.id, from, &stood);
     // `from` may have learnt the term from the server that started the election.
     let stood = own.or_else(|| {
-        look.last_before(record.id, &|record| matches!(&record.what, TraceEvent::Node { event, .. } if stood(event)))
+        look.landmark_before(
+            record.id,
+            &|record| matches!(&record.what, TraceEvent::Node { event, .. } if stood(event)),
+        )
     });
     if let Some(stood) = stood {
         let who = stood.what.server().unwrap_or(from);

@@ -42,9 +42,8 @@ pub(super) fn refusal(look: &Look<'_>, id: NodeId, record: &Record) -> Vec<Cause
     };
     // The refusal was caused by a vote request. Its chain of causes leads to the sending of this request, and from
     // there to the candidate's election.
-    let chain = look.chain(record.id);
-    let is_asking = |asked: &&Record| is_from(asked, candidate);
-    let stood = chain.iter().find(is_asking).and_then(|asked| {
+    let is_asking = |asked: &Record| is_from(asked, candidate);
+    let stood = look.chain(record.id).find(is_asking).and_then(|asked| {
         look.event_before(asked.id, candidate, &|event| {
             matches!(event, Event::ElectionStarted { .. } | Event::PreVoteStarted { .. })
         })
@@ -65,9 +64,11 @@ fn ground(look: &Look<'_>, id: NodeId, record: &Record, reason: VoteRefusal) -> 
         VoteRefusal::AlreadyVoted { to } => {
             before(&|event| matches!(event, Event::VoteGranted { to: whom, .. } if *whom == to))
         }
-        VoteRefusal::LogBehind { ours, .. } => {
-            before(&|event| matches!(event, Event::Appended { last, .. } if *last == ours))
-        }
+        VoteRefusal::LogBehind { ours, .. } => look.log_event_before(
+            record.id,
+            id,
+            &|event| matches!(event, Event::Appended { last, .. } if *last == ours),
+        ),
         VoteRefusal::Outranked { .. } => None,
     };
     found.map(|found| look.told(&found))

@@ -3,7 +3,8 @@
 use alloc::vec::Vec;
 
 use bytes::Bytes;
-use raftarium_core::{DurableState, Entry, EntryId, HardState, Installed, LogIndex, Membership, Persist};
+use raftarium_core::sorted::SortedSet;
+use raftarium_core::{DurableState, Entry, EntryId, HardState, Installed, LogIndex, Membership, Payload, Persist};
 use serde::{Deserialize, Serialize};
 
 use crate::model::disk::Corruption;
@@ -44,6 +45,8 @@ pub(crate) struct Image {
     pub(crate) durable: DurableState,
     /// The state machine at the base of the log. `None` before the first snapshot.
     pub(crate) snapshot: Option<Bytes>,
+    /// The indexes at which the log has had a membership. They save a search of the whole log.
+    memberships: SortedSet<LogIndex>,
 }
 
 /// The size of a record's header in bytes: the length and the checksum.
@@ -132,7 +135,7 @@ impl Journal {
     /// Reads all records. Returns the resulting state, and whether the last record was incomplete. Such a record was
     /// never durable, and is dropped.
     pub(super) fn read(&mut self) -> Result<(Image, bool), Corruption> {
-        let mut image = Image { durable: DurableState::new(self.first.clone()), snapshot: None };
+        let mut image = Image::new(DurableState::new(self.first.clone()));
         let of = self.records.len();
         let torn = self.records.last().is_some_and(|last| is_torn(last));
         if torn {
@@ -179,6 +182,23 @@ fn parse(bytes: &[u8]) -> Result<Record, Bad> {
 }
 
 impl Image {
+    /// Creates an image without a snapshot.
+    pub(super) fn new(durable: DurableState) -> Self {
+        let mut memberships = SortedSet::new();
+        memberships.extend(membership_indexes(&durable.entries));
+        Self { durable, snapshot: None, memberships }
+    }
+
+    /// Returns the last membership in the log, or the one from before the log.
+    pub(super) fn membership(&self) -> &Membership {
+        let entries = &self.durable.entries;
+        let at = |index: &LogIndex| match &entry_in(entries, *index)?.payload {
+            Payload::Membership(membership) => Some(&**membership),
+            Payload::NoOp | Payload::Command(_) => None,
+        };
+        self.memberships.iter().rev().find_map(at).unwrap_or(&self.durable.membership)
+    }
+
     pub(super) fn apply(&mut self, record: &Record) {
         // The newer snapshot wins. One from the leader may have arrived while the server wrote its own.
         let base = self.durable.base.index;
@@ -189,16 +209,26 @@ impl Image {
             keep_suffix: *keep_suffix,
         });
         self.durable.apply(&Persist { hard_state: record.hard_state, snapshot, entries: &record.entries });
+        self.memberships.extend(membership_indexes(&record.entries));
         if let Some(installed) = installed {
             self.snapshot = Some(installed.data.clone());
         }
     }
 }
 
+fn membership_indexes(entries: &[Entry]) -> impl Iterator<Item = LogIndex> {
+    entries.iter().filter(|entry| matches!(entry.payload, Payload::Membership(_))).map(|entry| entry.id.index)
+}
+
+/// Returns the entry of a log at an index. The log of a faulty disk can have gaps.
+pub(crate) fn entry_in(entries: &[Entry], index: LogIndex) -> Option<&Entry> {
+    entries.get(entries.partition_point(|entry| entry.id.index < index)).filter(|entry| entry.id.index == index)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use raftarium_core::{NodeId, Payload, Term};
+    use raftarium_core::{NodeId, Term};
 
     fn record(term: u64, entries: &[u64]) -> Record {
         let entry = |&index: &u64| Entry { id: EntryId::new(LogIndex(index), Term(term)), payload: Payload::NoOp };

@@ -17,7 +17,7 @@ use crate::world::queue::{Due, Key, Queue};
 use crate::world::stream::Stream;
 use journal::{Journal, Record};
 
-pub(crate) use journal::{Image, Snapshot};
+pub(crate) use journal::{Image, Snapshot, entry_in};
 
 /// The disk of one server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -83,7 +83,7 @@ impl Disk {
         faults: Stream,
         membership: Membership,
     ) -> Self {
-        let image = Image { durable: DurableState::new(membership.clone()), snapshot: None };
+        let image = Image::new(DurableState::new(membership.clone()));
         let (journal, writes) = (Journal::new(membership), VecDeque::new());
         let (lied_from, damaged, wiped, changes, free_at) = (None, false, false, 0, Instant::ZERO);
         let unknown = false;
@@ -224,7 +224,7 @@ impl Disk {
     pub(crate) fn wipe(&mut self, membership: Membership) {
         self.journal = Journal::new(membership.clone());
         (self.lied_from, self.damaged, self.wiped, self.changes) = (None, false, true, self.changes + 1);
-        self.image = Image { durable: DurableState::new(membership), snapshot: None };
+        self.image = Image::new(DurableState::new(membership));
     }
 
     /// Erases a part of the state, as if it had never been saved.
@@ -249,7 +249,7 @@ impl Disk {
         self.changes += 1;
         self.unknown = durable.is_none();
         if let Some(durable) = durable {
-            self.image = Image { durable, snapshot: None };
+            self.image = Image::new(durable);
         }
     }
 
@@ -350,6 +350,16 @@ impl Disk {
     /// Returns the content, as far as it can be read.
     pub(crate) const fn durable(&self) -> &DurableState {
         &self.image.durable
+    }
+
+    /// Returns the entries for [packing](crate::world::packed).
+    pub(super) const fn entries_mut(&mut self) -> &mut Vec<Entry> {
+        &mut self.image.durable.entries
+    }
+
+    /// Returns the last membership in the log, or the one from before the log.
+    pub(crate) fn membership(&self) -> &Membership {
+        self.image.membership()
     }
 
     /// Returns the state machine at the base of the log.

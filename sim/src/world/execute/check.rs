@@ -1,12 +1,11 @@
 //! Checks whether a command is possible.
 
-use raftarium_core::{CampaignError, Node, NodeId};
+use raftarium_core::{CampaignError, Instant, Node, NodeId};
 
 use super::Names;
-use super::ask;
 use crate::model::address::position;
 use crate::model::command::Command;
-use crate::model::command_error::CommandError;
+use crate::model::command_error::{CommandError, Refusal};
 use crate::model::setup::SERVERS_MAX;
 use crate::world::World;
 use crate::world::server::Server;
@@ -42,8 +41,8 @@ impl World {
             | Command::Transfer { server, .. } => {
                 let server = self.active(*server)?;
                 let now = server.clock.read(self.now());
-                let Some(mut node) = server.node().cloned() else { return Ok(()) };
-                ask(&mut node, now, command).map_err(|reason| CommandError::Refused { server: server.id, reason })
+                let Some(node) = server.node() else { return Ok(()) };
+                check_call(node, now, command).map_err(|reason| CommandError::Refused { server: server.id, reason })
             }
             Command::ForgetLeader { server } => self.active(*server).map(|_| ()),
             Command::Compact { server } => {
@@ -109,5 +108,18 @@ impl World {
     fn up(&self, id: NodeId) -> Result<&Server, CommandError> {
         let server = &self.servers[position(id)];
         if server.node().is_some() { Ok(server) } else { Err(CommandError::Down { server: id }) }
+    }
+}
+
+/// Checks whether `node` would accept the call that `command` stands for.
+fn check_call(node: &Node, now: Instant, command: &Command) -> Result<(), Refusal> {
+    match command {
+        Command::ChangeMembership { changes, how, .. } => {
+            node.check_change(now, changes, *how).map(drop).map_err(Refusal::Membership)
+        }
+        Command::LeaveJoint { .. } => node.check_leave_joint().map(drop).map_err(Refusal::Membership),
+        Command::RequestSnapshot { .. } => node.check_snapshot_request().map_err(Refusal::Snapshot),
+        Command::Transfer { to, .. } => node.check_transfer(*to).map_err(Refusal::Transfer),
+        _ => Ok(()),
     }
 }

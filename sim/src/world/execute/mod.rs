@@ -318,7 +318,7 @@ impl World {
 }
 
 /// Forwards a membership change, a snapshot request or a leadership transfer to the node.
-pub(super) fn ask(node: &mut Node, now: Instant, command: &Command) -> Result<(), Refusal> {
+fn ask(node: &mut Node, now: Instant, command: &Command) -> Result<(), Refusal> {
     if let Command::ChangeMembership { changes, how, .. } = command {
         node.change_membership(now, changes, *how).map_err(Refusal::Membership)?;
     } else if let Command::LeaveJoint { .. } = command {

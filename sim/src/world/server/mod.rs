@@ -15,8 +15,8 @@ use core::num::NonZeroU32;
 use core::time::Duration;
 
 use raftarium_core::{
-    Boot, Config, Instant, LogIndex, Membership, Message, Mistake, Node, NodeId, PersistId, Persistent, Progress,
-    ProgressState, ReadMode,
+    Boot, Config, Entry, Instant, LogIndex, Membership, Message, Mistake, Node, NodeId, PersistId, Persistent,
+    Progress, ProgressState, ReadMode,
 };
 
 use crate::checks::{Checks, DiskLook};
@@ -174,6 +174,25 @@ impl Server {
             Process::Up(running) => Some(&running.node),
             Process::Down => None,
         }
+    }
+
+    /// Returns the entries after the snapshot, or those on the disk while the server is down.
+    pub(crate) fn entries(&self) -> &[Entry] {
+        self.node().map_or(&self.disk.durable().entries, |node| node.log().after_snapshot())
+    }
+
+    /// Returns the latest membership in [those entries](Self::entries), or the one from before them.
+    pub(crate) fn membership(&self) -> &Membership {
+        self.node().map_or_else(|| self.disk.membership(), Node::membership)
+    }
+
+    /// Returns the entries on the disk and those in memory, for [packing](crate::world::packed).
+    pub(super) fn logs_mut(&mut self) -> impl Iterator<Item = &mut Vec<Entry>> {
+        let in_memory = match &mut self.process {
+            Process::Up(running) => Some(running.node.entries_mut()),
+            Process::Down => None,
+        };
+        core::iter::once(self.disk.entries_mut()).chain(in_memory)
     }
 
     /// Returns the messages that wait for a write.
