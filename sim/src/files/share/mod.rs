@@ -116,7 +116,7 @@ impl Shared {
                 // The faults that the page goes on to repeat. The run has their commands so far.
                 "repeat" => repeat.replace(()).is_some(),
                 // The viewpoint of the page. It changes nothing in the run.
-                "event" | "side" | "select" | "why" | "asked" | "reason" | "note" => false,
+                "event" | "panel" | "side" | "select" | "why" | "asked" | "reason" | "note" => false,
                 _other => return Err(ShareError::Unknown { given: short(part) }),
             };
             if taken || packed.is_some() && (seed.is_some() || servers.is_some()) {
