@@ -37,6 +37,7 @@ input:focus-visible{outline:2px solid var(--blue);border-radius:9px}
 .ballots{flex:1 1 100%;color:var(--dim);font-size:.9em;line-height:1.3}
 .ballots p+p{margin-top:.2em}
 .ballots b{color:var(--ink)}
+@container (max-width:539px){.figure .logs .legend{min-height:2.4em;align-content:start}}
 @media (prefers-reduced-motion:no-preference){.track,.track:before{transition:.15s}}
 @media (forced-colors:active){.track,.track:before,.control [aria-pressed=true]{outline:2px solid}}
 `;
@@ -79,9 +80,9 @@ export function createControl(figure, servers, actions) {
   };
 }
 
-/** @param {Element} element @param {string} text */
+/** @param {Element | undefined} element @param {string} text */
 function write(element, text) {
-  if (element.textContent !== text) element.textContent = text;
+  if (element && element.textContent !== text) element.textContent = text;
 }
 
 /** @param {object} attributes @param {() => void} action @param {(Node | string)[]} children */
@@ -124,7 +125,7 @@ function slider(figure, { decide }) {
   return {
     parts: [questionOf(figure), make("span", { class: "slider" }, range, values)],
     update() {
-      const { text } = positions[figure.position];
+      const { text } = figure.current;
       range.valueAsNumber = figure.position;
       set(range, { "aria-valuetext": text });
       write(value, text);
@@ -171,7 +172,7 @@ function createBallots(figure) {
         element.replaceChildren(shown, ...positions.map((position) => make("div", { "aria-hidden": true }, ...lines(position, label, Infinity))));
         drawnLabel = label;
       }
-      const now = figure.isDecided && !changed ? lines(positions[figure.position], label, sim.now) : [];
+      const now = figure.isDecided && !changed ? lines(figure.current, label, sim.now) : [];
       const text = now.map((line) => line.textContent).join();
       if (text !== drawn) shown.replaceChildren(...now);
       drawn = text;

@@ -62,6 +62,11 @@ export class Figure {
     return this.#shared.length - 1;
   }
 
+  /** The position that the control shows. */
+  get current() {
+    return /** @type {Position} */ (this.control.positions[this.position]);
+  }
+
   /** Whether the control always has a position, which "Play" can start. */
   get hasPosition() {
     return this.isDecided || /switch|slider/.test(this.control.kind);
@@ -69,7 +74,7 @@ export class Figure {
 
   /** The first beat that "Play again" shows. The shared beats don't describe a position with its own world. */
   get firstBeat() {
-    return this.isDecided && !this.control.positions[this.position].shared ? this.decision : 0;
+    return this.isDecided && !this.current.shared ? this.decision : 0;
   }
 
   /** The servers on which a click gives an answer, and the tinted groups: the question's focus, and the picked voters. */
@@ -82,9 +87,9 @@ export class Figure {
   /** Returns a player for the shared moves, at their start. */
   begin() {
     this.isDecided = false;
-    const { at, positions } = this.control;
+    const { at } = this.control;
     // Without shared moves, the picture already shows the world of the position.
-    const sim = Simulation.fromScenario(at === 0 && this.hasPosition ? positions[this.position].scenario : this.#text);
+    const sim = Simulation.fromScenario(at === 0 && this.hasPosition ? this.current.scenario : this.#text);
     const player = new Player({ sim, beats: this.#shared, end: at, isContinuous: true });
     player.rewind(0);
     return player;
@@ -93,7 +98,7 @@ export class Figure {
   /** Returns a player for a position, at the decision. @param {number} position */
   decide(position) {
     [this.position, this.isDecided] = [position, true];
-    const { scenario, shared, voters } = this.control.positions[position];
+    const { scenario, shared, voters } = this.current;
     const others = voters.filter((voter) => voter !== this.control.candidate);
     if (others.some((voter) => !this.picked.includes(voter))) this.picked = others;
 
@@ -117,11 +122,10 @@ export class Figure {
    * @param {number} server
    */
   pick(server) {
-    const { positions } = this.control;
-    const size = positions[0].voters.length - 1;
+    const size = this.current.voters.length - 1;
     const others = this.picked.filter((voter) => voter !== server);
     this.picked = others.length < this.picked.length ? others : [...others, server].slice(-size);
     if (this.picked.length < size) return -1;
-    return positions.findIndex(({ voters }) => this.picked.every((voter) => voters.includes(voter)));
+    return this.control.positions.findIndex(({ voters }) => this.picked.every((voter) => voters.includes(voter)));
   }
 }

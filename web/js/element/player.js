@@ -21,6 +21,7 @@ export class Player {
 
   // `beats` belongs to a lesson or a whiteboard. `shown` has the names and the options for the logs of a whiteboard.
   // A continuous player doesn't stop at its beats, but only waits until their texts can have been read.
+  /** @param {{ sim: any, beats?: any, shown?: any, end?: number, isContinuous?: boolean }} parts */
   constructor({ sim, beats, shown, end = sim.now, isContinuous = false }) {
     this.sim = sim;
     this.beats = beats;

@@ -139,6 +139,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
 
     // In a figure with a control, only the `offered` servers can be clicked, and each of the `groups` of servers is tinted. The
     // control has a button for each offer, so the picture needs no focus. Without an argument, all is as usual.
+    /** @param {{ offered?: number[], groups?: number[][] }} [restriction] */
     restrict({ offered, groups = [] } = {}) {
       const key = JSON.stringify([servers.length, offered, groups]);
       if (key === restricted) return;

@@ -78,6 +78,7 @@ export const caption = (text) => Simulation._caption(text);
 
 // Returns a beat for each step with a text: its caption, and the time `at` which the picture rests below it. `sim` has played
 // the scenario.
+/** @returns {{ place: number, at: number }[]} */
 export function toldSteps(text, sim) {
   const { steps } = JSON.parse(text);
   let shown;

@@ -23,8 +23,9 @@ export function playWhiteboard(given) {
   /** @type {{ steps: { at: number, say?: string }[] }} */
   const { steps } = JSON.parse(scenario);
   const [start, ...times] = steps.filter(({ say }) => say !== undefined).map(({ at }) => at);
+  const played = answer.steps.slice(0, times.length).map((step, place) => noted(times[place] ?? 0, step));
   // The scenario's own opening is for the lab, which calls the servers S1, S2 and so on.
-  const beats = [{ at: start, text: opening(answer) + flaw }, ...times.map((at, place) => noted(at, answer.steps[place]))];
+  const beats = [{ at: start, text: opening(answer) + flaw }, ...played];
 
   const refused = answer.steps[answer.step];
   if (refused) {

@@ -9,8 +9,8 @@ import { sharingViews, viewing } from "./views.js";
 import { warnOfUnknownOptions } from "./warn.js";
 
 const LIMIT = 60_000;
-// The methods that change the time or the state.
-const MOVES = ["advance", "play", "seek", "stepForward", "stepBack", "switchBranch", "carryOut"];
+// The methods that change the time, the state or the future.
+const MOVES = ["advance", "play", "seek", "stepForward", "stepBack", "switchBranch", "carryOut", "schedule"];
 
 // `own` has the methods from Rust.
 export function more(own) {
