@@ -58,6 +58,14 @@ fn an_answer_switches_a_rule_off_and_its_conditions_are_checked() {
 }
 
 #[test]
+fn an_answer_can_begin_at_the_time_of_its_question() {
+    let steps = r#""steps": [{ "at": 10, "first": true, "do": [{ "crash": "S1" }] }]"#;
+    let ask = format!(r#""answers": [{{ "text": "Off", "mistakes": [], {steps} }}, {{ "text": "On", {steps} }}]"#);
+
+    assert_eq!(figure(&ask, "").control().err(), None);
+}
+
+#[test]
 fn only_the_picked_voters_decide_and_the_result_chooses_the_answer() {
     for (candidate, result) in [(5, "Loses"), (1, "Wins")] {
         let figure = figure(&format!(r#""candidate": "S{candidate}", {VOTERS}"#), "");

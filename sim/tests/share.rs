@@ -71,7 +71,7 @@ fn the_link_of_a_simple_run_is_readable() {
     assert_eq!(Shared::from_link("#"), Ok(Run { setup: Setup::default(), commands: Vec::new() }.into()));
     assert_eq!(Shared::from_link("#seed=7&servers=3&at=0.001"), Ok(shared(run.clone(), 1)));
     let with_viewpoint =
-        "#seed=7&servers=3&at=0.001&event=1&side=b&select=server-2&why=Leads-server-2&asked=0&note=Why%3F";
+        "#seed=7&servers=3&at=0.001&event=1&panel=roles&side=b&select=server-2&why=Leads-server-2&asked=0&note=Why%3F";
     assert_eq!(Shared::from_link(with_viewpoint), Ok(shared(run, 1)));
 }
 

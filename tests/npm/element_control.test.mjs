@@ -274,6 +274,18 @@ test("a wrong link, scenario or button has a message", async () => {
   Object.values(cases).forEach((expected, place) => assert.match(messages[place] ?? "", expected));
 });
 
+test("the manual's script lets a clicker step through a figure, and then leaves the key to the deck", async () => {
+  const [script] = /<script>\n {2}addEventListener\("keydown"[^]*?<\/script>/.exec(manual) ?? assert.fail("the manual has no such script");
+  const deck = '<script>document.onkeydown = () => (document.title = "turned")</script>';
+  const page = await open(`${script}${deck}<section class="present">${example("Write your own captions")}</section>`, { reducedMotion: "reduce" });
+
+  await page.keyboard.press("PageDown");
+  assert.match(await said(page), /^S3 returns/);
+  assert.notEqual(await page.title(), "turned");
+  await page.keyboard.press("PageDown");
+  assert.equal(await page.title(), "turned");
+});
+
 test("a page styles the parts", async () => {
   const style = "<style>raft-cluster::part(sentence), raft-cluster::part(button) { color: rgb(1, 2, 3) }</style>";
   const page = await open(style + example("Buttons"));

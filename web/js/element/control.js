@@ -12,6 +12,7 @@ import { make, set } from "./dom.js";
 const STYLE = `
 .figure .say{font-size:1.06em}
 .figure svg [role=button]:not([data-offered]){pointer-events:none}
+.figure :not(.used,.cut)>.wire{stroke:none}
 .regions path{fill:var(--grey);stroke:var(--grey);stroke-linejoin:round;stroke-linecap:round;opacity:.2}
 .regions path+path{fill:var(--blue);stroke:var(--blue);opacity:.17}
 .control{display:flex;flex:1 1 100%;flex-wrap:wrap;gap:.5em .8em;align-items:center;min-width:0}
@@ -26,6 +27,7 @@ const STYLE = `
 .control [aria-pressed=false]{border-color:var(--blue);color:var(--blue)}
 .control [aria-pressed]{font-weight:600}
 .control .chip{width:2.7em;padding:0;border-radius:2em}
+.control .chip[aria-disabled=true]{border:1.5px dashed var(--blue);background:color-mix(in srgb,var(--blue) 17%,var(--back));color:var(--ink);opacity:1;cursor:default}
 .control [role=switch]{display:flex;gap:.6em;align-items:center;padding:0;border:0;background:none;font-size:1em;font-weight:600;text-align:left}
 .track{flex:none;box-sizing:border-box;width:2.75em;height:1.6em;padding:.2em;border-radius:1em;background:var(--grey)}
 .track:before{content:"";display:block;width:1.2em;height:1.2em;border-radius:50%;background:#fff}

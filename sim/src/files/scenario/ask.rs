@@ -177,7 +177,13 @@ impl Scenario {
                 None => world.mistakes = mistakes,
             }
         }
+        let asked_at = steps.last().and_then(|asking| asking.at).filter(|at| !at.0.is_zero());
         steps.extend(answer.steps.iter().cloned());
+
+        // A step with the time of its question follows at once. The question has used that time, so it would be in the past.
+        if let Some(own) = steps.get_mut(known).filter(|own| asked_at.is_some() && own.at == asked_at) {
+            (own.at, own.first) = (None, false);
+        }
         Self {
             world,
             steps,
