@@ -145,3 +145,55 @@ test("the leader of an earlier term is drawn as an old one", async () => {
   assert.equal(await page.locator(".leader").count(), 2);
   assert.match(await page.locator(".old").textContent(), new RegExp(`^S${old} `));
 });
+
+for (const width of [390, 1280]) {
+  test(`the element has a usable width in centred layouts of ${width} px`, async () => {
+    const layouts = ["display: flex; flex-direction: column; align-items: center", "display: grid; place-items: center", "width: fit-content"];
+    const body = layouts.map((style) => `<figure style="margin: 0; ${style}"><raft-cluster paused></raft-cluster></figure>`).join("");
+    const page = await browser.open("plain.html", { body, viewport: { width, height: 720 } });
+
+    const boxes = await page.locator("raft-cluster").evaluateAll((elements) => elements.map((it) => it.getBoundingClientRect().toJSON()));
+    for (const box of boxes) assert.ok(box.width >= Math.min(width - 40, 688) && box.right <= width, JSON.stringify(box));
+  });
+}
+
+test("the meter grows with the text", async () => {
+  const body = [16, 32].map((size) => `<raft-cluster lesson="figure-8" beat="5" style="font-size: ${size}px"></raft-cluster>`).join("");
+  const page = await browser.open("plain.html", { body });
+  const [small, large] = await page.locator(".meter .voters").evaluateAll((rows) => rows.map((row) => row.clientHeight));
+  assert.ok(large >= 2 * small - 1, `${small} and ${large} px`);
+});
+
+test("each entry of Figure 7 has a box", async () => {
+  const page = await browser.open("plain.html", { body: '<raft-cluster whiteboard="figure-7" style="width: 688px"></raft-cluster>' });
+  const borders = await page.locator(".cell").evaluateAll((cells) => cells.map((cell) => getComputedStyle(cell).borderLeftWidth));
+  assert.equal(borders.length, 64);
+  assert.ok(!borders.includes("0px"));
+});
+
+test("on a phone, the ring keeps its size above seven logs", async () => {
+  const body = ['whiteboard="figure-7"', 'lesson="fast-backup" beat="2"'].map((it) => `<raft-cluster ${it} style="width: 358px; height: 640px"></raft-cluster>`);
+  const page = await browser.open("plain.html", { body: body.join("") });
+  const heights = await page.locator("[part~=ring]").evaluateAll((rings) => rings.map((ring) => ring.clientHeight));
+  assert.deepEqual(heights.map((height) => height >= RING_MIN), [true, true]);
+});
+
+test("during a write on a phone, no word of a message covers the middle of a server or of another word", async () => {
+  const page = await browser.open("plain.html", { body: '<raft-cluster seed="42" style="width: 358px" paused></raft-cluster>' });
+  const { words, covered } = await page.locator("raft-cluster").evaluate((element) => {
+    const boxes = (selector) => [...element.shadowRoot.querySelectorAll(selector)].map((it) => it.getBoundingClientRect());
+    const covers = (a, b) => a !== b && Math.abs(a.x + a.width / 2 - b.x - b.width / 2) < a.width / 2 && a.top < b.y + b.height / 2 && b.y + b.height / 2 < a.bottom;
+    const counts = { words: 0, covered: 0 };
+    element.now = 500;
+    element.simulation.write("x", "1");
+    for (let time = 500; time < 560; time += 0.5) {
+      element.now = time;
+      const pills = boxes(".packet:not(.dot, .lost) path");
+      counts.words += pills.length;
+      counts.covered += pills.filter((pill) => [...pills, ...boxes(".disc")].some((other) => covers(pill, other))).length;
+    }
+    return counts;
+  });
+  assert.ok(words > 0);
+  assert.equal(covered, 0);
+});

@@ -49,9 +49,6 @@ u[title] {
     linear-gradient(90deg, var(--ink) calc(100% * var(--has) / var(--needed)), var(--line) 0);
 }
 
-.harm { border: 3px solid var(--bad); }
-.harm.known::after { right: -6px; }
-
 .logs .legend { justify-content: center; gap: 0 9px; margin-top: 3px; font-size: 0.8rem; }
 
 @media (min-width: 700px) and (max-width: 899px) and (max-height: 520px) {

@@ -10,6 +10,10 @@ export interface RaftClusterAttributes {
   speed?: number | string;
   /** The cluster starts paused. Later, this attribute pauses it, and without it, the cluster continues. */
   paused?: boolean | "";
+  /** The pictures, with spaces between them: any of `ring logs data roles clients sentence meter`. */
+  show?: string;
+  /** The URL of a JSON file with the labels in another language. Labels that it lacks stay English. */
+  words?: string;
   /** Shows only the servers, without their logs. */
   "hide-logs"?: boolean | "";
   /** The colours. Default: `auto`, which follows the system. */

@@ -4,8 +4,8 @@
 import { make } from "./dom.js";
 import { drawLegend } from "./logs.js";
 
-/** The fates that have a mark, with their words in the legend. An entry without a mark can be lost, or committed. */
-const FATES = { safe: "safe", doomed: "doomed", unknown: "can't tell" };
+/** The fates that have a mark, with their labels in the legend. An entry without a mark can be lost, or committed. */
+const FATES = { safe: "safe", doomed: "doomed", unknown: "unknown_fate" };
 
 /**
  * @param {HTMLElement} table The result of `drawLogs`, from the whiteboard's first index on.
@@ -21,7 +21,7 @@ export function drawAnswers(table, answer) {
   // The first beat shows the unused text itself.
   const unused = answer.unused.length > 0 ? " The text around the logs is not used." : "";
   const details = make("small", {}, `${answer.cluster} ${tally}${unused}`);
-  table.append(make("p", { class: "election" }, answer.election.headline, details));
+  table.append(make("p", { class: "election", lang: "en" }, answer.election.headline, details));
 }
 
 /**

@@ -1,7 +1,7 @@
 // @ts-check
 // Draws the client in a corner of the ring, with what it knows about its latest request.
 
-import { make, set } from "./dom.js";
+import { lettersOf, make, set } from "./dom.js";
 
 /** The centre of the box, and the distance from it at which messages begin. */
 export const CLIENT_SEAT = { at: /** @type {[number, number]} */ ([56, 21]), radius: 24 };
@@ -15,15 +15,19 @@ export function createClient() {
 
   return {
     group,
-    /** Without a request, there is no client to draw. @param {import("../index.js").StoryClient | null} [client] */
-    update(client) {
+    /**
+     * Without a request, there is no client to draw.
+     *
+     * @param {import("../index.js").StoryClient | null | undefined} client @param {import("./labels.js").Label} label
+     */
+    update(client, label) {
       set(group, { class: client ? `client ${client.status}` : "over" });
       if (!client) return;
 
-      name.textContent = client.id > 1 ? `Client ${client.id}` : "Client";
+      name.textContent = client.id > 1 ? `${label("client")} ${client.id}` : label("client");
       knows.textContent = client.text;
       // A long text shrinks to the width of the box.
-      knows.style.fontSize = `${Math.min(13, 150 / client.text.length)}px`;
+      knows.style.fontSize = `${Math.min(13, 150 / lettersOf(client.text))}px`;
     },
   };
 }

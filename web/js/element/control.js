@@ -13,8 +13,6 @@ const STYLE = `
 .figure .say{font-size:1.06em}
 .figure svg [role=button]:not([data-offered]){pointer-events:none}
 .figure :not(.used,.cut)>.wire{stroke:none}
-.regions path{fill:var(--grey);stroke:var(--grey);stroke-linejoin:round;stroke-linecap:round;opacity:.2}
-.regions path+path{fill:var(--blue);stroke:var(--blue);opacity:.17}
 .control{display:flex;flex:1 1 100%;flex-wrap:wrap;gap:.5em .8em;align-items:center;min-width:0}
 .input{display:flex;flex:1 1 9em;flex-wrap:wrap;gap:.3em .4em;align-items:center;min-width:0}
 .question{margin-right:.4em;font-weight:600}
@@ -39,7 +37,6 @@ input:focus-visible{outline:2px solid var(--blue);border-radius:9px}
 .ballots{flex:1 1 100%;color:var(--dim);font-size:.9em;line-height:1.3}
 .ballots p+p{margin-top:.2em}
 .ballots b{color:var(--ink)}
-@container (max-width:539px){.figure .logs .legend{min-height:2.4em;align-content:start}}
 @media (prefers-reduced-motion:no-preference){.track,.track:before{transition:.15s}}
 @media (forced-colors:active){.track,.track:before,.control [aria-pressed=true]{outline:2px solid}}
 `;

@@ -1,18 +1,29 @@
 // Draws logs in the notation of the page: an entry has its term on top and its command below. It is solid and filled once
 // any server has committed it, and dashed until then. The legend names only the marks that are in the picture.
 
-import { make, termClass } from "./dom.js";
-import { commandOf, nameOf, standingOf } from "./words.js";
+import { lettersOf, make, termClass } from "./dom.js";
+import { english } from "./labels.js";
+import { commandOf, nameOf, roleLabel, standingOf } from "./words.js";
 
-// The class of each mark, and its words in the legend.
+// The class of each mark, and its label in the legend.
 const MARKS = {
   committed: "committed",
-  open: "not committed",
-  undecided: "may be committed",
-  unsaved: "not on disk",
-  harm: "lost or wrong",
-  known: "commit index",
+  open: "not_committed",
+  undecided: "undecided",
+  unsaved: "unsaved",
+  harm: "harm",
+  known: "commit_index",
+  next: "next_index",
+  compared: "compared",
+  deleted: "deleted",
 };
+// The most rows that have their full height in a figure of the usual size.
+const FEW = 5;
+// Logs without a ring are centred as if they had this many columns, so that they don't move with each of the first entries.
+const CENTRED = 4;
+
+// The labels of each table, for its legend.
+const labels = new WeakMap();
 
 // Returns the index of the last entry. The log may lack its beginning.
 export const lastIndex = ({ base, log }) => log.at(-1)?.index ?? base.index;
@@ -22,63 +33,127 @@ export const lastCommitted = ({ log, commitIndex }) => log.findLast((entry) => e
 
 // Draws the last `columnsMax` indexes from `first` on. `command` returns the text below the term of an entry.
 // A server can have a `name`, and an entry can have `harm`, which Build draws as a red edge. `below` returns what
-// stands below an index.
-/** @param {{ columnsMax?: number, first?: number, command?: (entry: any) => string, below?: (index: number) => Node }} options */
-export function drawLogs(table, { servers }, options) {
-  const { columnsMax = Infinity, first = 1, command = commandOf, below = () => "" } = options;
+// stands below an index. `indexes`, `rows` and `lost` are the simulator's columns and marks, as in `picture.d.ts`.
+/** @param {{ columnsMax?: number, first?: number, command?: (entry: any) => string, below?: (index: number) => Node, indexes?: number[], rows?: any[], lost?: string[] }} options */
+export function drawLogs(table, { servers, label = english }, options) {
+  const { columnsMax = Infinity, first = 1, command = (entry) => commandOf(entry, label), below = () => "", rows = [], lost = [] } = options;
   const last = Math.max(first, ...servers.map(lastIndex));
   const columns = Math.min(last - first + 1, columnsMax);
-  const indexes = Array.from({ length: columns }, (_, place) => last - columns + 1 + place);
-  const letters = Math.max(...servers.map((server) => nameOf(server).length));
-  table.className = columns > 1 ? "logs" : "logs short";
-  table.style.cssText = `--columns:${indexes.map((index) => widthOf(servers, index, command)).join(" ")};--name:${letters}ch`;
+  const indexes = [...(options.indexes ?? Array.from({ length: columns }, (_, place) => last - columns + 1 + place))];
+  // A nextIndex can point behind the end of all logs.
+  if (indexes.at(-1) >= last && rows.some(({ next }) => next === indexes.at(-1) + 1)) indexes.push(indexes.at(-1) + 1);
+
+  const logs = servers.map((server, place) => {
+    const marks = rows[place] ?? {};
+    const replaced = marks.deleted?.filter(({ index }) => entryAt(server, index)) ?? [];
+    return { server, marks, replaced, cells: indexes.map((index) => cell(server, marks, index, command, label)) };
+  });
+  const hasData = rows.some(({ data }) => data);
+  const widths = indexes.map((_, place) => widthOf(logs.map(({ cells }) => cells[place].title)));
+  // The entries that have just been replaced fall out at the end of their log, where the arrow to the data begins.
+  const hasReplaced = indexes.length > 0 && logs.some(({ replaced }) => replaced.length);
+  if (hasData) widths.push(`minmax(${hasReplaced ? 2.8 : 0.9}em,1fr)`, dataWidth(rows));
+  else if (hasReplaced) widths.push("minmax(1.1em,4em)");
+  const letters = Math.max(...servers.map((server) => lettersOf(nameOf(server))));
+  table.className = `logs${indexes.length > 1 || hasData ? "" : " short"}${servers.length > FEW ? " crowd" : ""}`;
+  table.style.cssText = `--columns:${widths.join(" ")};--name:${letters}ch;--count:${Math.max(indexes.length, CENTRED) + (hasData ? 2.5 : 0)}`;
+  table.style.setProperty("--term-key", `"${CSS.escape(label("term_key"))}\\a0"`);
+  labels.set(table, label);
 
   const numbers = indexes.map((index) => make("span", {}, index, below(index)));
-  const head = make("div", { class: "row head", "aria-hidden": true }, make("small", {}, "Logs"), ...numbers);
-  table.replaceChildren(head, ...servers.map((server) => row(server, standingOf(server, { servers }), indexes, command)), make("p", { class: "legend", "aria-hidden": true }));
+  const head = make("div", { class: "row head", "aria-hidden": true }, make("small", {}, indexes.length ? label("logs") : ""), ...numbers);
+  if (hasData) head.append(make("small", { class: "last" }, label("data")));
+  const body = logs.map((log) => row(log, standingOf(log.server, { servers }), indexes, label));
+  table.replaceChildren(head, ...body, make("p", { class: "legend", "aria-hidden": true }), remark(logs, lost, label));
   drawLegend(table, {});
 }
 
-// Fills the legend. `moreMarks` has the classes and the words of the marks that somebody has added to the cells.
+// Fills the legend. `moreMarks` has the classes and the labels of the marks that somebody has added to the cells.
 export function drawLegend(table, moreMarks) {
-  const marks = Object.entries({ ...MARKS, ...moreMarks }).filter(([mark]) => table.querySelector(`.cell.${mark}`));
-  const keys = marks.map(([mark, words]) => make("span", {}, make("span", { class: `key t t0 ${mark}` }), words));
-  if (table.querySelector('[title="no-op"]')) keys.push(make("span", { class: "note" }, "no-op: a leader’s empty entry"));
+  const label = labels.get(table);
+  const marks = Object.entries({ ...MARKS, ...moreMarks }).filter(([mark]) => table.querySelector(`.row .${mark}`));
+  const keys = marks.map(([mark, key]) => make("span", {}, make("span", { class: `key t t0 ${mark}` }), label(key)));
+  if (table.querySelector(".cell.no-op")) keys.push(make("span", { class: "note" }, label("no_op_note")));
   table.querySelector(".legend").replaceChildren(...keys);
 }
 
-function row(server, role, indexes, command) {
+// Returns the line below the logs: the lost entries, or else what the only follower under repair has done.
+function remark(logs, lost, label) {
+  if (lost.length) return make("p", { class: "remark loss" }, label("lost_entry", { write: lost[0] }), lost.length > 1 ? ` (+${lost.length - 1})` : "");
+  const [only, other] = logs.filter(({ marks }) => marks.remark);
+  return make("p", { class: "remark" }, ...(only && !other && label === english ? [`${nameOf(only.server)}: ${only.marks.remark}`] : []));
+}
+
+function row({ server, marks: { data, deleted }, replaced, cells }, role, indexes, label) {
   const name = nameOf(server);
   const last = lastIndex(server);
   // A log that ends before the first column would look empty.
-  const isBehind = last > 0 && last < indexes[0];
-  return make(
+  const isBehind = last > 0 && last < indexes[0] && !deleted;
+  const spoken = label("log_of", { server: name, count: last, committed: server.commitIndex });
+  const made = make(
     "div",
-    { class: "row", role: "img", "aria-label": `${name}: ${last} entries, ${server.commitIndex} committed` },
-    make("b", {}, name, make("small", {}, role === "follower" ? "" : role)),
-    ...(isBehind ? [make("small", {}, `ends with entry ${last}`)] : indexes.map((index) => cell(server, index, command))),
+    { class: `row ${server.role ? "" : "down"} ${server.chosen ? server.marks : ""}`, role: "img", "aria-label": data ? `${spoken}, ${label("data")}: ${dataText(data, server, label)}` : spoken },
+    make("b", {}, name, make("small", {}, role === "follower" ? "" : roleLabel(label, role))),
+    ...(isBehind ? [make("small", {}, label("ends_with", { index: last }))] : cells),
   );
+  const hasFallen = replaced.length > 0 && cells.length > 0;
+  if (hasFallen) made.append(make("s", { class: `deleted ${termClass(replaced[0].term)}` }, replaced.map((it) => it.command || it.term).join(" ")));
+  if (!data) return made;
+
+  const look = !server.role || !data.pairs.length ? "none" : data.isFresh ? "fresh" : "";
+  const applies = make("span", { class: server.role && indexes.length ? "applies" : "" });
+  made.append(...(isBehind || hasFallen ? [] : [applies]), make("span", { class: `data last ${look}` }, dataText(data, server, label)));
+  return made;
 }
+
+// A crashed server has no data, because a state machine is only in memory.
+const dataText = ({ pairs, more }, { role }, label) => (role ? [...pairs, ...(more ? [`+${more}`] : [])].join(" ") || label("empty") : "–");
+
+const dataWidth = (rows) => `minmax(3.6em,max(4.2em,${Math.max(...rows.map(({ data }) => lettersOf(data?.pairs.join(" ") ?? "") + (data?.more ? 3 : 0))) * 1.1}ch + 1.2em))`;
 
 export const entryAt = (server, index) => server?.log.find((entry) => entry.index === index);
 
 // A column is as wide as its longest command, if there is room.
-function widthOf(servers, index, command) {
-  const entries = servers.map((server) => entryAt(server, index)).filter(Boolean);
-  const letters = Math.max(0, ...entries.map((entry) => command(entry).length));
+function widthOf(commands) {
+  const letters = Math.max(0, ...commands.map(lettersOf));
   return `minmax(1.1em,${letters ? `max(3.6em,${letters * 1.2}ch + .6em)` : "2.2em"})`;
 }
 
-function cell(server, index, command) {
-  const entry = entryAt(server, index);
-  if (!entry) return make("span", index <= server.base.index ? { class: "cell saved", title: "in the snapshot" } : {});
+// Draws the place of an index in a log, with the marks of a repair.
+function cell(server, { cells, compared, deleted, next, hasMovedBack }, index, command, label) {
+  const at = (list) => list?.find((it) => it.index === index);
+  const [entry, gone, comparison] = [entryAt(server, index), at(deleted), at(compared)];
 
-  const marks = [termClass(entry.term), entry.committed ? "committed" : "open"];
+  let made;
+  if (entry) made = entryCell({ ...entry, ...(cells && { marks: at(cells) }) }, server, command, label);
+  else if (gone) made = tile(gone.term, gone.command, ["deleted"]);
+  else if (index <= server.base.index) made = make("span", { class: "cell saved", "aria-label": label("in_snapshot") });
+  else made = make("span", comparison || next === index ? { class: "cell vacant" } : {});
+
+  if (comparison) made.classList.add("compared");
+  if (comparison && deleted) made.append(make("em", { class: "sign" }, comparison.isEqual ? "=" : "≠"));
+  if (next === index) made.classList.add("pinned");
+  if (next === index) made.append(make("em", { class: hasMovedBack ? "next back" : "next" }));
+  return made;
+}
+
+function entryCell(entry, server, command, label) {
+  const { harm = entry.harm, isRepaired, voters } = entry.marks ?? {};
+  const marks = [entry.committed ? "committed" : "open"];
   if (entry.durable === false) marks.push("unsaved");
-  if (entry.harm) marks.push("harm");
-  if (index === server.commitIndex) marks.push("known");
+  if (harm) marks.push("harm");
+  if (isRepaired) marks.push("repaired");
+  if (entry.index === server.commitIndex) marks.push("known");
+  if (server.chosen?.includes(entry.index)) marks.push("chosen");
 
-  const text = command(entry);
-  if (text) marks.push("named");
-  return make("span", { class: `cell ${marks.join(" ")}`, title: text, "data-term": entry.term }, make("i", {}, entry.term), make("span", {}, text));
+  const text = entry.membership?.outgoing.length ? label("joint") : (voters ?? command(entry));
+  if (text && !entry.op && !entry.membership) marks.push("no-op");
+  const made = tile(entry.term, text, marks);
+  made.dataset.term = entry.term;
+  return made;
+}
+
+function tile(term, text, marks) {
+  const classes = ["cell", termClass(term), ...marks, ...(text ? ["named"] : [])];
+  return make("span", { class: classes.join(" "), title: text }, make("i", {}, term), make("span", {}, text));
 }

@@ -12,15 +12,15 @@ const WRITE_MAX = 5;
 /**
  * Returns the words for a success between two states of a server, or `undefined`.
  *
- * @param {Server | undefined} before @param {Server} now
+ * @param {Server | undefined} before @param {Server} now @param {import("./labels.js").Label} label
  */
-export function findFeat(before, { role, term, commitIndex, log }) {
+export function findFeat(before, { role, term, commitIndex, log }, label) {
   if (!before || role !== "leader") return undefined;
-  if (before.role !== role || before.term !== term) return `wins term ${term}`;
+  if (before.role !== role || before.term !== term) return label("wins", { term });
 
   // The no-op follows every election at once, and would hide the win.
   const entry = commitIndex > before.commitIndex && log.find(({ index }) => index === commitIndex);
   if (!entry || !entry.op) return undefined;
   const write = entry.command ?? (entry.op.value && `${entry.op.key}=${entry.op.value}`);
-  return `commits ${write && write.length <= WRITE_MAX ? write : `#${commitIndex}`}`;
+  return label("commits", { write: write && write.length <= WRITE_MAX ? write : `#${commitIndex}` });
 }

@@ -3,8 +3,10 @@
 import { CLIENT_SEAT, createClient } from "./client.js";
 import { drawDivide, findSides } from "./divide.js";
 import { isHidden, make, set, termClass } from "./dom.js";
+import { english } from "./labels.js";
 import { drawMessages } from "./messages.js";
 import { findFeat, LASTS } from "./moment.js";
+import { drawRegions } from "./regions.js";
 import { nameOf, roleOf, standingOf, titleOf } from "./words.js";
 
 const WIDTH = 360;
@@ -17,7 +19,9 @@ export function createRing(picture, act, { margin = 0 } = {}) {
   const messages = make("g", { "aria-hidden": true });
   const client = createClient();
   const divide = make("path", { class: "divide" });
-  const regions = make("g", { class: "regions" });
+  const regions = make("g");
+  const picks = make("g");
+  let bars;
   let servers = [];
   let links;
   let radius;
@@ -76,7 +80,8 @@ export function createRing(picture, act, { margin = 0 } = {}) {
       }),
     );
     const feats = servers.map(({ feat }) => feat);
-    picture.replaceChildren(regions, divide, toolbar("Links", links), toolbar("Servers", servers), messages, client.group, ...feats);
+    bars = { links: toolbar(links), servers: toolbar(servers) };
+    picture.replaceChildren(regions, picks, divide, bars.links, bars.servers, messages, client.group, ...feats);
   }
 
   function button(command, ...parts) {
@@ -89,26 +94,31 @@ export function createRing(picture, act, { margin = 0 } = {}) {
 
   return {
     // Draws the servers and the links of a view. A server can have a `name`, a `caption` outside the ring, more classes
-    // as `marks`, its own words for screen readers as `spoken`, and a count of its votes as `tally`.
+    // as `marks`, its own words for screen readers as `spoken`, and a count of its votes as `tally`. The view can have
+    // `regions`, and a function `label` for another language.
     update(view) {
       if (servers.length !== view.servers.length) build(view.servers.length);
+      const { label = english } = view;
+      for (const key in bars) set(bars[key], { "aria-label": label(key) });
+      drawRegions(regions, view.regions ?? [], servers.map(({ at }) => at), radius);
       view.servers.forEach((state, place) => {
         const { role, term, tally, caption, marks = "", spoken } = state;
         const server = servers[place];
-        server.news = findFeat(server.state, state);
+        server.news = findFeat(server.state, state, label);
+        if (view.hidesFeats) server.news = server.featAt = undefined;
         server.state = state;
-        const kind = roleOf(state);
+        const kind = label(roleOf(state));
         const name = nameOf(state);
         set(server.group, {
           class: `${standingOf(state, view)} ${termClass(term)} ${marks}`,
-          "aria-label": spoken ?? (role ? `Crash ${name}, a ${kind} in term ${term}` : `Restart ${name}`),
+          "aria-label": spoken ?? label(role ? "crash_server" : "restart_server", { server: name, role: kind, term }),
         });
         server.name.textContent = name;
         // A bold letter is about 0.7 of its size wide. A long name shrinks towards the width of the disc, but stays readable.
         server.name.style.fontSize = `clamp(12px,${(2.7 * radius) / name.length}px,16px)`;
-        server.label.textContent = role ? `term ${term}` : kind;
+        server.label.textContent = role ? label("term", { term }) : kind;
         server.caption.textContent = caption;
-        const title = caption === undefined && radius >= TITLED_RADIUS ? titleOf(state, view) : "";
+        const title = caption === undefined && radius >= TITLED_RADIUS ? titleOf(state, view, label) : "";
         server.title.textContent = title;
         set(server.name, { y: title ? -8 : -2 });
         set(server.label, { y: title ? 19 : 14 });
@@ -120,7 +130,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
         set(server.votes, { pathLength: 12 * all, "stroke-dasharray": `${"11 1 ".repeat(has)}0 ${12 * all}` });
         set(server.majority, { transform: `rotate(${(360 * needed) / (all || 1)})` });
       });
-      client.update(view.client);
+      client.update(view.client, label);
       const sides = findSides(servers.length, view.cuts);
       set(divide, { d: sides ? drawDivide(sides, around, radius) : "" });
       for (const link of links) {
@@ -132,7 +142,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
         const user = both.find(({ role, term }) => role !== "follower" && both.every((it) => it.role && it.term <= term));
         set(group, {
           class: link.cut ? (sides ? "" : "cut") : user ? `used ${termClass(user.term)}` : "",
-          "aria-label": `${link.cut ? "Heal" : "Cut"} the link between ${both.map(nameOf).join(" and ")}`,
+          "aria-label": label(link.cut ? "heal_link" : "cut_link", { from: nameOf(both[0]), to: nameOf(both[1]) }),
         });
       }
     },
@@ -149,9 +159,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
       for (const items of [links, servers]) {
         items.forEach(({ group }, place) => set(group, { tabindex: offered || place ? -1 : 0, "aria-hidden": Boolean(offered) }));
       }
-      // Servers in the order of the ring are the corners of a convex shape.
-      const outline = (ids) => `M${servers.filter((_, place) => ids.includes(place + 1)).map(({ at }) => at).join("L")}Z`;
-      regions.replaceChildren(...groups.map((ids) => make("path", { d: ids.length > 0 ? outline(ids) : "", "stroke-width": 2 * radius + 22 })));
+      drawRegions(picks, groups.map((ids) => ({ servers: ids })), servers.map(({ at }) => at), radius);
     },
 
     // Moves the messages and the election timers, and shows a recent success.
@@ -173,10 +181,10 @@ export function createRing(picture, act, { margin = 0 } = {}) {
 }
 
 // Groups buttons. The group has one tab stop, and the arrow keys move inside it.
-function toolbar(label, items) {
+function toolbar(items) {
   const groups = items.map(({ group }) => group);
   groups[0]?.setAttribute("tabindex", 0);
-  const bar = make("g", { role: "toolbar", "aria-label": label }, ...groups);
+  const bar = make("g", { role: "toolbar" }, ...groups);
   bar.onkeydown = (event) => {
     // The focus can stay on a slide that the deck has left.
     if (isHidden(bar)) return;

@@ -83,9 +83,9 @@ export function toldSteps(text, sim) {
   const { steps } = JSON.parse(text);
   let shown;
   return sim._stepTimes().flatMap(([begins, at], place) => {
-    const { say, panel } = steps[place];
+    const { say, panel, focus } = steps[place];
     shown = panel ?? shown;
-    return say ? { ...caption(say), begins, at, place, panel: shown } : [];
+    return say ? { ...caption(say), begins, at, place, panel: shown, focus } : [];
   });
 }
 
@@ -95,7 +95,7 @@ function joinBeats(opening, told) {
   for (const beat of told) {
     const before = beats.at(-1);
     if (before?.begins !== beat.begins) beats.push(beat);
-    else Object.assign(before, { at: beat.at, panel: beat.panel, text: `${before.text} ${beat.text}`, pieces: [...before.pieces, { words: " " }, ...beat.pieces] });
+    else Object.assign(before, { at: beat.at, panel: beat.panel, focus: beat.focus ?? before.focus, text: `${before.text} ${beat.text}`, pieces: [...before.pieces, { words: " " }, ...beat.pieces] });
   }
   return beats.length > 0 ? beats : [{ ...caption(""), begins: 0, at: 0 }];
 }

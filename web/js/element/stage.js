@@ -1,20 +1,31 @@
 // @ts-check
-// Draws the state of a player: the ring, the meter and the logs.
+// Draws the state of a player: the ring with its meter, and beside it the logs, the roles or the clients.
 
 import { make, set } from "./dom.js";
+import { createDrawing } from "./drawing.js";
 import { english, loadLabels } from "./labels.js";
-import { drawLogs } from "./logs.js";
+import { drawLogs, lastIndex } from "./logs.js";
 import { drawMeter } from "./meter.js";
 import { createRing } from "./ring.js";
+
+/** @import { Picture } from "./picture.js" */
+/** @import { Player } from "./player.js" */
 
 /** The longest visible part of the logs. Some lessons compare long logs. */
 const COLUMNS = 6;
 const LESSON_COLUMNS = 12;
+/** More columns than these need more width than the ring. */
+const LONG = 7;
+/** The least height of a log, and the height of the lines around the logs, in `em`. */
+const ROW_MIN = 1.35;
+const HEAD_AND_LEGEND = 2.8;
 
 /** @typedef {{ show?: string[], words?: string | null }} Options */
+/** @typedef {{ server: number, index: number | undefined }} Focus */
+/** @typedef {{ begins: number, rests: number, focus: Focus[] }} Captioned */
 
 export class Stage {
-  main = make("main");
+  main = /** @type {HTMLElement} */ (make("main"));
   /** Looks up a label, also for the controls. It is English until the file of `words` has arrived. */
   label = english;
   /** The language of the labels, if it is not English. @type {string | undefined} */
@@ -24,15 +35,19 @@ export class Stage {
   /** The story of the last picture. @type {any} */
   story;
 
-  #picture = make("svg", { viewBox: "0 0 360 310", role: "group" });
-  #meter = /** @type {HTMLElement} */ (make("div", { role: "img", hidden: "" }));
-  #logs = make("div");
+  #picture = make("svg", { class: "ring", part: "ring", viewBox: "0 0 360 310", role: "group" });
+  #meter = /** @type {HTMLElement} */ (make("div", { part: "meter", role: "img", hidden: "" }));
+  #logs = /** @type {HTMLElement} */ (make("div", { part: "logs" }));
+  #answers = make("div", { class: "answers" });
+  #panels = new Map(["roles", "clients"].map((name) => [name, createDrawing(name)]));
   #ring;
   /** @type {Options} */
   #options = {};
+  /** The translations for the labels that the simulator lays out. @type {Record<string, string> | undefined} */
+  #labels;
   /** @type {Promise<void> | undefined} */
   #loading;
-  /** What the last picture shows. @type {{ sim: unknown, hash: string, beat: number } | undefined} */
+  /** What the last picture shows. @type {{ sim: any, state: string } | undefined} */
   #drawn;
 
   /** @param {(command: object) => void} act Receives the command of a click on a server or a link. */
@@ -40,7 +55,12 @@ export class Stage {
     this.#ring = createRing(this.#picture, act);
     // A click or a tap leaves the focus where it is, so the keys still turn the slides.
     this.#picture.addEventListener("mousedown", (event) => event.preventDefault());
-    this.main.append(this.#picture, this.#meter, this.#logs);
+    const boxes = [...this.#panels.values()].map(({ box }) => box);
+    this.main.append(this.#picture, this.#meter, make("div", { class: "side" }, ...boxes, this.#logs), this.#answers);
+
+    // A figure without a simulation is hidden, or has left its page. Then the boxes have no width.
+    const sizes = new ResizeObserver(() => boxes.some((box) => box.clientWidth) && this.#drawPanels());
+    for (const box of boxes) sizes.observe(box);
   }
 
   /**
@@ -59,54 +79,154 @@ export class Stage {
 
   /** @param {Options["words"]} words */
   async #load(words) {
-    [this.label, this.lang] = [english, undefined];
+    [this.label, this.lang, this.#labels] = [english, undefined, undefined];
     if (!words) return;
 
-    const { label, lang } = await loadLabels(words);
-    if (words === this.#options.words) [this.label, this.lang, this.#drawn] = [label, lang, undefined];
+    // The attribute can change while its file is on the way.
+    const isCurrent = () => words === this.#options.words;
+    try {
+      const { label, lang, picture } = await loadLabels(words);
+      if (isCurrent()) [this.label, this.lang, this.#labels, this.#drawn] = [label, lang, picture, undefined];
+    } catch (error) {
+      if (isCurrent()) throw error;
+    }
   }
 
   /**
    * Draws the player's present. Returns whether `view` and `story` are new.
    *
-   * @param {import("./player.js").Player} player
+   * @param {Player} player
    * @param {{ offered: number[], groups: number[][] }} [restriction] What a figure with a control offers in the ring.
    */
   draw(player, restriction) {
-    const { sim, beats, beat, changed, shown } = player;
-    const drawn = this.#drawn;
+    const { sim, beats, beat, changed } = player;
     // Between two events, only the messages and the timers move. Then the costly view is not necessary.
-    const isNew = !drawn || sim !== drawn.sim || sim.hash !== drawn.hash || Boolean(shown && (beat !== drawn.beat || player.rests));
+    const state = `${sim.hash} ${beats && !changed && `${beat} ${player.rests}`}`;
+    const isNew = sim !== this.#drawn?.sim || state !== this.#drawn?.state;
     if (isNew) {
-      this.#drawn = { sim, hash: sim.hash, beat };
-      const columns = shown ? undefined : beats ? LESSON_COLUMNS : COLUMNS;
-      const view = (this.view = sim.view({ last: columns }));
-      view.servers.forEach((/** @type {object} */ server, /** @type {number} */ place) => Object.assign(server, { name: shown?.names[place] }));
-      this.#readStory(player);
-      set(this.#picture, { "aria-label": this.label("cluster") });
-      this.#ring.update(view);
-      // Terms with two digits don't fit into the narrow columns of a long log.
-      const hasWideTerms = view.servers.some((/** @type {{ term: number }} */ { term }) => term > 9);
-      drawLogs(this.#logs, view, shown ?? { columnsMax: hasWideTerms ? COLUMNS : columns });
-      // The whiteboard's answers don't cover a run that the visitor has changed.
-      if (!changed) shown?.annotate(this.#logs, player.rests ? beat : beat - 1);
+      this.#drawn = { sim, state };
+      this.#update(player);
     }
-    this.#ring.restrict(restriction);
-    this.#ring.move(this.view, sim.now);
+    if (!this.#picture.hasAttribute("hidden")) {
+      this.#ring.restrict(restriction);
+      this.#ring.move(this.view, sim.now);
+    }
     return isNew;
   }
 
-  /** Adds the client and the words of the messages to the view, and draws the meter. @param {any} player */
-  #readStory({ sim, beats, changed, shown }) {
-    const { meter, client, messages } = (this.story = /** @type {import("../index.js").Story} */ (sim.story()));
-    const words = new Map(messages.map(({ packet, text }) => [packet, text]));
-    this.view.packets = this.view.packets
-      .filter((/** @type {any} */ { id, from, to }) => words.has(id) && !(shown && from.type !== to.type))
-      .map((/** @type {any} */ packet) => ({ ...packet, word: words.get(packet.id) }));
-    // The entries of a whiteboard come from no client.
-    this.view.client = shown ? null : client;
-    // The text of a lesson says itself whom the leader reaches.
-    const isAside = beats && !changed && /reach|group/.test(meter?.counts ?? "");
-    drawMeter(this.#meter, isAside ? null : meter, shown?.names);
+  /** @param {Player} player */
+  #update(player) {
+    const { sim, beats, changed, shown } = player;
+    const parts = new Set(this.#options.show ?? ["ring", "meter", "sentence", beats?.[player.beat].panel ?? "logs"]);
+    const hasLogs = parts.has("logs") || parts.has("data");
+    const beat = beats && !changed ? captioned(beats, player.beat) : undefined;
+
+    let view = sim.view({ last: shown ? undefined : beats ? LESSON_COLUMNS : COLUMNS });
+    // Terms with two digits don't fit into the narrow columns of a long log, and the data needs room too.
+    const isShort = !beats || parts.has("data") || view.servers.some((/** @type {{ term: number }} */ { term }) => term > 9);
+    const columns = hasLogs ? (isShort ? COLUMNS : LESSON_COLUMNS) : 0;
+    // A step of a whiteboard is one event, however many commands it takes, so every server can be its subject.
+    const about = beat && shown ? { ...beat, focus: view.servers.map((/** @type {{ id: number }} */ { id }) => ({ server: id })) } : beat;
+    /** @type {Picture} */
+    const picture = (this.story = sim._picture({ beat: about, columns, data: parts.has("data"), labels: this.#labels }));
+
+    // The focus or a repair can lie before the end of the logs.
+    const last = Math.max(...view.servers.map(lastIndex)) - (picture.logs?.indexes[0] ?? Infinity) + 1;
+    if (!shown && last > columns) view = sim.view({ last });
+    this.view = this.#complete(view, picture, beat, shown?.names);
+
+    set(this.main, { lang: this.lang ?? "en" });
+    this.#picture.toggleAttribute("hidden", !parts.has("ring"));
+    this.#logs.hidden = !hasLogs;
+    for (const [name, { box }] of this.#panels) box.hidden = !parts.has(name);
+
+    if (parts.has("ring")) {
+      set(this.#picture, { "aria-label": this.label("cluster") });
+      this.#ring.update(view);
+    }
+    drawMeter(this.#meter, parts.has("meter") ? picture : undefined, this.label, { names: shown?.names, hasCaption: Boolean(beat) });
+    this.#answers.replaceChildren();
+    if (hasLogs) this.#drawLogs(player, picture, parts);
+    this.#arrange(parts, hasLogs, Boolean(shown));
+    this.#drawPanels();
   }
+
+  /**
+   * Adds to a view what the ring and the logs draw with it.
+   *
+   * @param {any} view @param {Picture} picture @param {Captioned | undefined} beat @param {string[] | undefined} names
+   */
+  #complete(view, { client, messages, joint }, beat, names) {
+    const { label } = this;
+    for (const server of view.servers) {
+      const focus = beat?.focus.filter((it) => it.server === server.id) ?? [];
+      server.name = names?.[server.id - 1];
+      server.marks = focus.some(({ index }) => !index) ? "focused" : "";
+      server.chosen = focus.map(({ index }) => index);
+    }
+
+    // The entries of a whiteboard come from no client, and a client that is not drawn sends nothing.
+    const drawn = names ? null : client;
+    const words = new Map(messages.map(({ packet, text }) => [packet, text]));
+    const isDrawn = (/** @type {{ type: string, id: number }} */ { type, id }) => type === "server" || id === drawn?.id;
+    const packets = view.packets
+      .filter((/** @type {any} */ { id, from, to }) => words.has(id) && isDrawn(from) && isDrawn(to))
+      .map((/** @type {any} */ packet) => ({ ...packet, word: words.get(packet.id) }));
+
+    const regions = joint?.map((servers, place) => ({ servers, name: label(place ? "new_members" : "old_members") }));
+    // A caption tells of a success itself, and may be about something else by now.
+    return Object.assign(view, { label, client: drawn, packets, regions, hidesFeats: Boolean(beat) });
+  }
+
+  /** @param {Player} player @param {Picture} picture @param {Set<string>} parts */
+  #drawLogs(player, { logs }, parts) {
+    const { shown, changed, beat } = player;
+    // A whiteboard has its own columns, and its answers are its marks.
+    const marks = shown ? { rows: logs?.rows.map(({ data }) => ({ data })) } : logs;
+    drawLogs(this.#logs, this.view, { ...shown, ...marks, ...(!parts.has("logs") && { indexes: [] }) });
+    // The whiteboard's answers don't cover a run that the visitor has changed.
+    if (!changed && parts.has("logs")) shown?.annotate(this.#logs, player.rests ? beat : beat - 1);
+    // The words about an election need the whole width, and would take the height of the logs.
+    this.#answers.append(...this.#logs.querySelectorAll(".election"));
+    // Where the height doesn't suffice, these words scroll, and the logs stay whole.
+    this.main.style.setProperty("--least", shown ? `${this.view.servers.length * ROW_MIN + HEAD_AND_LEGEND}em` : "");
+  }
+
+  /** Chooses the layout. @param {Set<string>} parts @param {boolean} hasLogs @param {boolean} isWhiteboard */
+  #arrange(parts, hasLogs, isWhiteboard) {
+    const hasPanel = parts.has("roles") || parts.has("clients");
+    const classes = {
+      ringless: !parts.has("ring"),
+      sideless: !hasLogs && !hasPanel,
+      paneled: hasPanel,
+      // The answers of a whiteboard leave no room to keep free for a meter.
+      metered: parts.has("meter") && !isWhiteboard,
+      silent: !parts.has("sentence"),
+      chosen: Boolean(this.#options.show),
+      long: hasLogs && (parts.has("data") || this.#logs.querySelectorAll(".head>span").length > LONG),
+    };
+    for (const [name, isSet] of Object.entries(classes)) this.main.classList.toggle(`is-${name}`, isSet);
+  }
+
+  #drawPanels() {
+    const sim = this.#drawn?.sim;
+    for (const [panel, { box, draw }] of this.#panels) {
+      if (sim && !box.hidden) draw((room) => sim._panel({ panel, ...room, labels: this.#labels }), this.lang ?? "en");
+    }
+  }
+}
+
+/**
+ * Returns the facts about a beat from which the simulator tells what its caption is about.
+ *
+ * @param {{ begins?: number, at: number, focus?: string[] }[]} beats @param {number} place
+ * @returns {Captioned}
+ */
+function captioned(beats, place) {
+  const { begins, at = 0, focus = [] } = beats[place] ?? {};
+  const read = (/** @type {string} */ text) => {
+    const [server = 0, index] = text.slice(1).split("/").map(Number);
+    return { server, index };
+  };
+  return { begins: begins ?? beats[place - 1]?.at ?? at, rests: at, focus: focus.map(read) };
 }

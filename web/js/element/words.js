@@ -1,5 +1,7 @@
 // The words for the servers and the entries of a picture.
 
+import { english } from "./labels.js";
+
 // Returns the leader with the highest term, or `undefined`.
 export const findLeader = ({ servers }) =>
   servers.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
@@ -12,20 +14,23 @@ export const roleOf = ({ role }) => (role === "preCandidate" ? "candidate" : (ro
 // Returns the role, or "old leader" for a leader that doesn't know of its successor yet.
 export const standingOf = (server, view) => (server.role === "leader" && server.term < findLeader(view).term ? "old leader" : roleOf(server));
 
+// Returns a role or a standing in the language of the labels.
+export const roleLabel = (label, role) => label(role === "old leader" ? "old_leader" : role);
+
 // Returns the text below the term of an entry.
-export function commandOf({ index, term, op, membership, command }) {
+export function commandOf({ index, term, op, membership, command }, label = english) {
   // The author has given the entry only its term, or a word that is no assignment.
   if (command === "" || (op && command)) return command;
-  if (!op) return membership ? "members" : "no-op";
+  if (!op) return label(membership ? "members" : "no_op");
   // A scenario can describe a log by its terms alone.
   if (op.key === `entry ${index}` && op.value === `term ${term}`) return "";
   return op.value ? `${op.key}=${op.value}` : `${op.key} ${op.type}`;
 }
 
 // Returns the word between the name and the term of a server. An ordinary follower has none.
-export function titleOf(server, view) {
-  if (server.role !== "follower") return server.role ? standingOf(server, view) : "";
+export function titleOf(server, view, label) {
+  if (server.role !== "follower") return server.role ? roleLabel(label, standingOf(server, view)) : "";
   const { voters, outgoing, learners } = (findLeader(view) ?? server).membership;
   if ([...voters, ...outgoing].includes(server.id)) return "";
-  return learners.includes(server.id) ? "learner" : "no member";
+  return label(learners.includes(server.id) ? "learner" : "no_member");
 }

@@ -12,6 +12,7 @@ mod number;
 mod operate;
 mod panic;
 mod partial;
+mod picture;
 mod read;
 pub mod results;
 mod simulation;

@@ -3,18 +3,18 @@
 use core::time::Duration;
 
 use raftarium_sim::core::{Instant, Settings};
+use raftarium_sim::panel::Labels;
 use raftarium_sim::scenario::{Played, Scenario};
-use raftarium_sim::stage::Narrator;
 use raftarium_sim::stage::pace::{NEVER, Text};
 use raftarium_sim::stage::speech::{self, Cargo};
+use raftarium_sim::stage::{Headline, Narrator};
 use raftarium_sim::story::{self, Counts};
-use raftarium_sim::{Command, Request};
+use raftarium_sim::{Command, Request, Timeline, View};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::boundary::{time, to_js};
 use crate::failure::Failure;
-use crate::memory;
 use crate::results::{Meter, MeterRow, Story, StoryClient, StoryMessage};
 use crate::simulation::Simulation;
 
@@ -35,25 +35,10 @@ impl Simulation {
     /// changes. The first call reads the history, and later calls read only the new events.
     #[wasm_bindgen(unchecked_return_type = "Story")]
     pub fn story(&mut self) -> Result<JsValue, Failure> {
-        memory::check()?;
-        self.reproduction.watch();
-        let timeline = &self.timeline;
-        let (headline, view) = self.narrator.get_or_insert_with(|| Box::new(Narrator::new(timeline))).follow(timeline);
-
-        let cargo = Cargo::of(timeline, view);
-        let drawn = view.packets.iter().filter(|packet| !cargo.refused.contains(&packet.id));
-        let messages = drawn.map(|packet| StoryMessage {
-            packet: packet.id,
-            text: speech::of(packet, view, &cargo, false).map(|saying| saying.to_string()),
-        });
-
-        Ok(to_js(&Story {
-            sentence: headline.line.lead(),
-            detail: headline.line.detail(),
-            meter: headline.meter.as_deref().map(meter),
-            client: view.requests.last().map(client),
-            messages: messages.collect(),
-        }))
+        let (narrator, timeline) = self.narrate()?;
+        let (headline, view) = narrator.follow(timeline);
+        let (meter, request) = (headline.meter.as_deref(), view.requests.last());
+        Ok(to_js(&told(timeline, view, headline, meter, request, &Labels::default())))
     }
 
     /// Goes forward by one frame of an animation, at a pace at which people can read the sentences of `story`. The
@@ -109,10 +94,8 @@ impl Simulation {
 impl Simulation {
     fn frame(&mut self, duration: &JsValue, text: Text) -> Result<Duration, Failure> {
         let real = Duration::from_micros(time(duration, "the duration")?).min(FRAME_MAX);
-        memory::check()?;
-        self.reproduction.watch();
-        let timeline = &self.timeline;
-        Ok(self.narrator.get_or_insert_with(|| Box::new(Narrator::new(timeline))).frame(timeline, text, real))
+        let (narrator, timeline) = self.narrate()?;
+        Ok(narrator.frame(timeline, text, real))
     }
 }
 
@@ -135,6 +118,29 @@ pub(crate) fn step_times(scenario: &Scenario, played: &Played) -> Vec<StepTimes>
     times
 }
 
+/// Returns the story of a moment with this count and this request.
+pub(crate) fn told(
+    timeline: &Timeline,
+    view: &View,
+    headline: &Headline,
+    count: Option<&story::Meter>,
+    request: Option<&Request>,
+    labels: &Labels,
+) -> Story {
+    let cargo = Cargo::of(timeline, view);
+    let drawn = view.packets.iter().filter(|packet| !cargo.refused.contains(&packet.id));
+    let messages =
+        drawn.map(|packet| StoryMessage { packet: packet.id, text: speech::translated(packet, view, &cargo, labels) });
+
+    Story {
+        sentence: headline.line.lead(),
+        detail: headline.line.detail(),
+        meter: count.map(meter),
+        client: request.map(|request| client(request, labels)),
+        messages: messages.collect(),
+    }
+}
+
 fn meter(meter: &story::Meter) -> Meter {
     let counts = match meter.counts {
         Counts::Votes => "votes",
@@ -153,8 +159,12 @@ fn meter(meter: &story::Meter) -> Meter {
     Meter { counts: counts.into(), label: meter.label.clone(), term: meter.term, rows: rows.collect() }
 }
 
-fn client(request: &Request) -> StoryClient {
+fn client(request: &Request, labels: &Labels) -> StoryClient {
     let (standing, outcome) = speech::outcome(request);
-    let text = format!("{} {outcome}", speech::command(&request.op).trim_end_matches('?'));
+    let text = format!(
+        "{} {}",
+        speech::translated_command(&request.op, labels).trim_end_matches('?'),
+        outcome.translated(labels)
+    );
     StoryClient { id: request.client, text, status: standing.class().into() }
 }

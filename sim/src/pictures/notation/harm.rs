@@ -4,9 +4,10 @@
 
 use alloc::vec::Vec;
 
-use raftarium_core::{EntryId, Event, Role};
+use raftarium_core::{EntryId, Event, LogIndex, Role};
 
 use crate::model::trace::{Record, TraceEvent};
+use crate::world::World;
 use crate::world::view::{EntryView, ServerView, View, entry_at};
 
 /// What the logs themselves no longer tell about a run with a broken rule.
@@ -37,6 +38,23 @@ impl Harm {
     #[must_use]
     pub fn touches(&self, view: &View, entry: &EntryView) -> bool {
         is_forged(view, entry) || entry.committed && (self.breaks_promise(entry.id) || is_abandoned(view, entry))
+    }
+
+    /// Returns the committed entries that no server of this whole `view` has any more, or in whose place another entry is committed.
+    #[must_use]
+    pub fn lost(&self, world: &World, view: &View) -> Vec<EntryView> {
+        let is_gone = |id: EntryId| {
+            let mut copies = view.servers.iter().filter_map(|server| entry_at(server, id.index));
+            copies.any(|copy| copy.committed && copy.id != id) || !view.servers.iter().any(|server| has_id(server, id))
+        };
+        let (mut lost, mut first) = (Vec::new(), LogIndex(1));
+        for &promise in &self.promises {
+            if is_gone(promise) {
+                lost.extend(world.entries_until(promise, first).into_iter().filter(|entry| is_gone(entry.id)));
+            }
+            first = promise.index.next();
+        }
+        lost
     }
 
     /// Whether the cluster has committed another entry at this index before.

@@ -32,7 +32,7 @@ pub use self::harm::Harm;
 pub use self::labels::Subject;
 pub use self::legend::Mark;
 pub use self::moments::{Arrow, Caption, Moment, Note};
-pub use self::repair::{Comparison, Likeness, Repaired, last_marked};
+pub use self::repair::{Comparison, Likeness, Repaired, first_in_repair, last_marked, of_beat};
 pub use self::scene::{Message, Scene};
 pub use self::strip::Strip;
 pub use self::svg::{Layout, draw_legend, draw_sample};

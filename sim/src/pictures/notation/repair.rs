@@ -7,11 +7,14 @@ use alloc::borrow::ToOwned;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::Range;
 
-use raftarium_core::{LogIndex, NodeId};
+use raftarium_core::{Event, Instant, LogIndex, NodeId};
 
 use super::{Cell, Column, News, Picture, Pin, Remark, Row, cluster};
+use crate::model::trace::{Record, TraceEvent};
 use crate::story::repair::{Conflict, EntryCheck, Found, Repair, SnapshotStep};
+use crate::world::view::View;
 
 /// The marks of a row whose log a leader repairs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -88,6 +91,45 @@ impl Picture {
 pub fn last_marked(repair: &Repair) -> LogIndex {
     let deleted = repair.deleted.last().map(|entry| entry.id.index);
     deleted.max(repair.check.map(|check| check.index)).unwrap_or_default()
+}
+
+/// Returns the lowest index that should be visible during these repairs. Of several repairs, one that deletes matters most.
+#[must_use]
+pub fn first_in_repair(repairs: &[Repair], view: &View, fitting: u64) -> Option<u64> {
+    let repair = repairs.iter().min_by_key(|repair| (repair.deleted.is_empty(), repair.is_done))?;
+    let after = |index: LogIndex| index.0.saturating_sub(1);
+
+    // The entry before the first deleted one is the last that both logs share.
+    let shared = repair.deleted.first().map(|entry| after(entry.id.index));
+    let next = repair.pin.map(|pin| after(pin.next));
+    let checked = repair.check.map(|check| check.index.0);
+    let wanted = match (shared, checked, next) {
+        (Some(shared), ..) => shared,
+        (None, Some(checked), Some(next)) => checked.min(next),
+        (None, checked, next) => checked.or(next)?,
+    };
+
+    // A missing entry makes sense only beside the end of the follower's log, if that end is near enough.
+    let end = view
+        .servers
+        .iter()
+        .find(|server| server.id == repair.follower)
+        .map_or(wanted, |server| cluster::end_of(server).0);
+    Some(wanted.min(end.max((wanted + 2).saturating_sub(fitting))).max(1))
+}
+
+/// Keeps the marks that belong to a beat. A beat with its own motion drops the result of an earlier beat, and a still beat can
+/// explain that result. `records` are those up to the displayed moment.
+pub fn of_beat(repairs: &mut Vec<Repair>, records: &[Record], beat: Range<Instant>) {
+    repairs.retain_mut(|repair| {
+        let is_news = records.iter().rev().take_while(|record| record.at > beat.start).any(|record| {
+            matches!(record.what, TraceEvent::Node { server, event: Event::Appended { .. } | Event::SnapshotInstalled { .. } } if server == repair.follower)
+        });
+        if !is_news {
+            repair.arrived = None;
+        }
+        is_news || !repair.is_done || beat.start == beat.end
+    });
 }
 
 fn has_column(columns: &[Column], index: LogIndex) -> bool {

@@ -8,4 +8,5 @@ pub mod clients;
 pub mod roles;
 mod shape;
 
+pub use super::labels::Labels;
 pub use shape::{Anchor, Bounds, Drawing, Finish, Form, Point, Room, Shape, Subject, Tone, point, text_width};

@@ -5,10 +5,14 @@
 pub mod dare;
 mod headline;
 pub mod joint;
+mod logs;
 mod narrator;
 pub mod pace;
 pub mod speech;
+mod subject;
 pub mod traffic;
 
 pub use headline::{Headline, new_part, unread_part, words};
+pub use logs::Logs;
 pub use narrator::Narrator;
+pub use subject::{Captioned, Subject};

@@ -4,8 +4,9 @@ use core::time::Duration;
 
 use raftarium_core::Instant;
 
-use super::Headline;
 use super::pace::{Caption, Cluster, Frame, Pace, Text};
+use super::{Captioned, Headline, Logs, Subject};
+use crate::pictures::panel::clients::Tracker;
 use crate::story::Story;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::view::View;
@@ -16,6 +17,8 @@ const RECENT: usize = 32;
 /// The headline and the pace of a run. It notices commands and jumps by itself.
 #[derive(Clone, Debug)]
 pub struct Narrator {
+    /// Follows the requests, once somebody draws their panel.
+    pub clients: Tracker,
     story: Story,
     view: View,
     headline: Headline,
@@ -36,6 +39,7 @@ impl Narrator {
         story.follow(timeline);
         let headline = Headline::new(&story, &view);
         Self {
+            clients: Tracker::default(),
             story,
             view,
             headline,
@@ -55,6 +59,21 @@ impl Narrator {
             self.headline.update(&self.story, &self.view);
         }
         (&self.headline, &self.view)
+    }
+
+    /// Returns what the visible text is about: the caption of this beat, or without a beat, the headline.
+    pub fn subject(&mut self, timeline: &Timeline, beat: Option<&Captioned>) -> Subject {
+        self.follow(timeline);
+        match beat {
+            Some(beat) => Subject::of_beat(&self.story, &self.headline, &self.view, timeline.records(), beat),
+            None => Subject::of_headline(&self.story, &self.headline, &self.view),
+        }
+    }
+
+    /// Returns at most this number of columns of the logs.
+    pub fn logs(&mut self, timeline: &Timeline, beat: Option<&Captioned>, columns: u64) -> Logs {
+        self.follow(timeline);
+        Logs::of(timeline, &self.view, &self.headline.repairs, beat, columns.clamp(1, RECENT as u64))
     }
 
     /// Plans the pace of a lesson's beat, whose event plays below `caption` from now to `until`.

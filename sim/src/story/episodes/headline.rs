@@ -119,7 +119,9 @@ impl<'a> HeadlineWriter<'a> {
         };
         let line = self.line(choice)?;
         Some(match self.effect_on_client(choice) {
-            Some(effect) => line.with_detail(Some(effect)),
+            Some(effect) => {
+                Line { request: requests.pending.last().map(|it| it.request.id), ..line.with_detail(Some(effect)) }
+            }
             None => line,
         })
     }

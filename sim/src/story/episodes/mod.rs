@@ -10,6 +10,7 @@
 //! The story has no verdicts and no reasons of its own. It states the decisions of the core, takes the fate of an entry
 //! from the [outlook](crate::outlook), and asks [`why`] for the rest.
 
+mod beat;
 mod campaign;
 mod catch_up;
 mod election;
@@ -44,6 +45,7 @@ use self::running::Running;
 use self::sentences::Sentences;
 use crate::explanations::why::{self, Question};
 use crate::model::reason::Decision;
+use crate::model::request::RequestId;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::story::repair::Repair;
 use crate::timeline::{BranchId, Timeline};
@@ -91,6 +93,8 @@ pub struct Line {
     pub meter: Option<Meter>,
     /// The entry that the sentence is about.
     pub entry: Option<EntryId>,
+    /// The request that the sentence is about.
+    pub request: Option<RequestId>,
     /// The parts from which `text` is written.
     sentences: Sentences,
     /// The general rules at the end of `reason`.

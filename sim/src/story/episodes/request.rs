@@ -102,6 +102,7 @@ impl Pending {
         if let Some(proposal) = self.proposal() {
             proposal.explain(&name, &mut words);
         }
+        words.request = Some(self.request.id);
         words.ask(Asks::Unanswered, Thing::Request(self.request.id));
         Some(words)
     }
@@ -195,6 +196,7 @@ impl Pending {
         {
             words.add_decision(deletion);
         }
+        words.request = Some(*id);
         if !answer.is_some_and(Answer::is_success) {
             words.ask(if answer.is_some() { Asks::Refused } else { Asks::Unanswered }, Thing::Request(*id));
         }

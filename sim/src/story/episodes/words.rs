@@ -11,6 +11,7 @@ use super::{Line, Meter, Topic};
 use crate::explanations::why::{Asks, Question, Thing};
 use crate::model::op::Op;
 use crate::model::reason::{self, Decision};
+use crate::model::request::RequestId;
 use crate::model::text::{list, shorten};
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::timeline::Timeline;
@@ -42,6 +43,7 @@ pub(super) struct Words {
     pub(super) detail: Option<String>,
     pub(super) meter: Option<Meter>,
     pub(super) entry: Option<EntryId>,
+    pub(super) request: Option<RequestId>,
     /// Whether the state of the cluster after the event explains the sentence.
     pub(super) has_effects: bool,
     pub(super) question: Option<Question>,
@@ -59,6 +61,7 @@ impl Words {
             text,
             detail: None,
             entry: None,
+            request: None,
             has_effects: false,
             meter: None,
             question: None,
@@ -94,7 +97,8 @@ impl Words {
     }
 
     pub(super) fn into_line(self, began: RecordId, record: RecordId, at: Instant) -> Line {
-        let Self { topic, text, detail, meter, entry, has_effects, question, mut reasons, rules, decisions } = self;
+        let Self { topic, text, detail, meter, entry, request, has_effects, question, mut reasons, rules, decisions } =
+            self;
         reasons.extend(rules.iter().copied().map(String::from));
         let reason = if reasons.is_empty() { text.clone() } else { reasons.join(" ") };
 
@@ -111,6 +115,7 @@ impl Words {
             decisions,
             meter,
             entry,
+            request,
             sentences,
             rules,
             has_effects,

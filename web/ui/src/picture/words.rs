@@ -11,7 +11,7 @@ use raftarium_sim::notation::Mark;
 use raftarium_sim::stage::speech::{Phrase, Saying};
 
 macro_rules! words {
-    ($($name:ident, $key:literal, $english:expr;)*) => {
+    ($($name:ident, $key:expr, $english:expr;)*) => {
         /// A text of the ring, the logs or the step bar.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(crate) enum Word {
@@ -63,18 +63,18 @@ words! {
     CutOff, "cut_off", "cut off";
     Empty, "empty", "empty";
     Client, "client", "Client";
-    Waiting, "waiting", Phrase::Waiting.english();
-    Done, "done", Phrase::Done.english();
+    Waiting, Phrase::Waiting.key(), Phrase::Waiting.english();
+    Done, Phrase::Done.key(), Phrase::Done.english();
     Lost, "lost", "lost";
-    Failed, "failed", Phrase::Failed.english();
-    Unanswered, "unanswered", Phrase::Unanswered.english();
-    AskVote, "ask_vote", Phrase::AskVote.english();
-    Grant, "grant", Phrase::Grant.english();
-    Refuse, "refuse", Phrase::Refuse.english();
-    Mismatch, "mismatch", Phrase::Mismatch.english();
+    Failed, Phrase::Failed.key(), Phrase::Failed.english();
+    Unanswered, Phrase::Unanswered.key(), Phrase::Unanswered.english();
+    AskVote, Phrase::AskVote.key(), Phrase::AskVote.english();
+    Grant, Phrase::Grant.key(), Phrase::Grant.english();
+    Refuse, Phrase::Refuse.key(), Phrase::Refuse.english();
+    Mismatch, Phrase::Mismatch.key(), Phrase::Mismatch.english();
     Heartbeat, "heartbeat", "heartbeat";
-    Acknowledge, "acknowledge", Phrase::Acknowledge.english();
-    Answer, "answer", Phrase::Answer.english();
+    Acknowledge, Phrase::Acknowledge.key(), Phrase::Acknowledge.english();
+    Answer, Phrase::Answer.key(), Phrase::Answer.english();
     Logs, "logs", "Logs";
     Server, "server", "Server";
     Index, "index", "index";

@@ -11,7 +11,7 @@ use super::layout::{Band, Layout, padding, radius};
 use super::words::{self, Verdict, Wording};
 use crate::checks::linear::Finding;
 use crate::model::order::Order;
-use crate::pictures::panel::{Anchor, Drawing, Finish, Room, Shape, Tone, point, text_width};
+use crate::pictures::panel::{Anchor, Drawing, Finish, Labels, Room, Shape, Tone, point, text_width};
 
 /// The space that stays free for the outlines at the edges.
 const MARGIN: i32 = 2;
@@ -28,6 +28,7 @@ pub enum Reveal {
 /// A drawing in progress.
 struct Sheet<'a> {
     chart: &'a Chart,
+    labels: &'a Labels,
     layout: Layout,
     reveal: Reveal,
     font: i32,
@@ -46,6 +47,12 @@ impl Chart {
     /// Lays the panel out for a room.
     #[must_use]
     pub fn draw(&self, room: Room, reveal: Reveal) -> Drawing {
+        self.draw_with(room, reveal, &Labels::default())
+    }
+
+    /// Lays the panel out with translated labels. The description stays English.
+    #[must_use]
+    pub fn draw_with(&self, room: Room, reveal: Reveal, labels: &Labels) -> Drawing {
         let font = match (room.width, room.height) {
             (800.., 480..) => 20,
             (500.., 260..) => 16,
@@ -53,14 +60,16 @@ impl Chart {
             _ => 12,
         };
         if self.bars.is_empty() {
-            let hint = Verdict { text: words::EMPTY.into(), ..Verdict::default() };
+            let hint = words::no_requests().translated(labels);
             let shapes = paragraph(&hint, room.width, font, font);
             return Drawing { size: room, shapes, description: hint.text };
         }
 
         // The verdict keeps its room while it is hidden, so that the bars stay where they are.
-        let verdict_height = paragraph(&self.verdict, room.width, font, 0).last().map_or(0, |last| last.at.y + font);
-        let mut sheet = Sheet::fitting(self, Room { height: room.height - verdict_height, ..room }, font, reveal);
+        let verdict = self.verdict.translated(labels);
+        let verdict_height = paragraph(&verdict, room.width, font, 0).last().map_or(0, |last| last.at.y + font);
+        let mut sheet =
+            Sheet::fitting(self, Room { height: room.height - verdict_height, ..room }, font, reveal, labels);
         sheet.draw_heading();
         if reveal == Reveal::All {
             sheet.draw_bands();
@@ -71,7 +80,7 @@ impl Chart {
         let description = sheet.description();
         let mut shapes = sheet.shapes;
         if reveal == Reveal::All {
-            shapes.extend(paragraph(&self.verdict, room.width, font, bottom));
+            shapes.extend(paragraph(&verdict, room.width, font, bottom));
         }
         Drawing { size: Room { height: room.height.max(bottom + verdict_height), ..room }, shapes, description }
     }
@@ -79,22 +88,34 @@ impl Chart {
 
 impl<'a> Sheet<'a> {
     /// Returns an empty sheet with the layout that shows the most: fewer words come before fewer requests.
-    fn fitting(chart: &'a Chart, room: Room, font: i32, reveal: Reveal) -> Self {
+    fn fitting(chart: &'a Chart, room: Room, font: i32, reveal: Reveal, labels: &'a Labels) -> Self {
         let names = if room.width >= 500 { Wording::Full } else { Wording::Short };
         let keys = chart.keys.iter().map(|key| words::clip(&key.name));
-        let clients = chart.bars.iter().map(|bar| words::client(bar.request.client, names));
+        let clients = chart.bars.iter().map(|bar| words::client(bar.request.client, names, labels));
         let left = keys.chain(clients).map(|name| text_width(&name, font)).max().unwrap_or(0) + padding(font);
         let (right, top) = (room.width - MARGIN, font + 4);
         let least_pitch = if font < 14 { font + 9 } else { 2 * font };
 
         let (mut count, mut wording) = (chart.bars.len(), Wording::Full);
         loop {
-            let layout = Layout::new(chart, count, wording, font);
+            let layout = Layout::new(chart, count, wording, font, labels);
             let pitch = (room.height - top) / number(layout.rows.len() + layout.bands.len());
             let fits = left + layout.length <= right && pitch >= least_pitch;
             if fits || (count, wording) == (1, Wording::Short) {
                 let pitch = pitch.clamp(least_pitch, font * 7 / 2);
-                return Self { chart, layout, reveal, font, names, left, right, top, pitch, shapes: Vec::new() };
+                return Self {
+                    chart,
+                    labels,
+                    layout,
+                    reveal,
+                    font,
+                    names,
+                    left,
+                    right,
+                    top,
+                    pitch,
+                    shapes: Vec::new(),
+                };
             }
 
             if wording == Wording::Short {
@@ -137,10 +158,10 @@ impl<'a> Sheet<'a> {
             Shape::text(key.into(), point(x, y), anchor, size, text).styled(Tone::Muted, Finish::Normal)
         };
 
-        self.shapes.push(note("time", self.right, Anchor::End, words::TIME.into()));
+        self.shapes.push(note("time", self.right, Anchor::End, self.labels.text("time", words::TIME).into()));
         let hidden = self.chart.requests - self.layout.bars.len();
         if hidden > 0 {
-            self.shapes.push(note("hidden", self.left, Anchor::Start, words::hidden(hidden)));
+            self.shapes.push(note("hidden", self.left, Anchor::Start, words::hidden(hidden, self.labels)));
         }
     }
 
@@ -185,8 +206,10 @@ impl<'a> Sheet<'a> {
             let next = band.stretches.get(at + 1).map(|next| next.from);
             let (from, to) = (self.x(Some(stretch.from)), self.x(next.or(band.end)));
             let (text, tone, finish) = match &stretch.value {
-                _ if key.finding == Finding::CantTell => (words::CANT_TELL.into(), Tone::Muted, Finish::Normal),
-                None => (words::NO_VALUE.into(), Tone::Muted, Finish::Normal),
+                _ if key.finding == Finding::CantTell => {
+                    (self.labels.text("cant_tell", words::CANT_TELL).into(), Tone::Muted, Finish::Normal)
+                }
+                None => (self.labels.text("no_value", words::NO_VALUE).into(), Tone::Muted, Finish::Normal),
                 Some(value) => (words::value(Some(value)), Tone::Lit, Finish::Strong),
             };
 
@@ -206,7 +229,7 @@ impl<'a> Sheet<'a> {
 
     fn draw_bars(&mut self) {
         for row in 0..self.layout.rows.len() {
-            let name = words::client(self.layout.rows[row], self.names);
+            let name = words::client(self.layout.rows[row], self.names, self.labels);
             self.text(format!("client of row {row}"), 0, row, Anchor::Start, name, (Tone::Plain, Finish::Strong));
         }
 
@@ -249,7 +272,9 @@ impl<'a> Sheet<'a> {
         if self.reveal == Reveal::All {
             bars.retain(|(placed, _)| placed.moment.is_some());
             bars.order_by_key(|(placed, _)| placed.moment);
-            let order = Vec::from_iter(bars.iter().map(|(_, bar)| words::request(&bar.request, Wording::Full)));
+            let order = Vec::from_iter(
+                bars.iter().map(|(_, bar)| words::request(&bar.request, Wording::Full, &Labels::default())),
+            );
             sentences.extend((order.len() > 1).then(|| words::order(&order)));
             sentences.push(format!("{} {}", self.chart.verdict.title, self.chart.verdict.text).trim().into());
         }
@@ -264,9 +289,9 @@ fn paragraph(verdict: &Verdict, width: i32, font: i32, top: i32) -> Vec<Shape> {
     if !verdict.title.is_empty() {
         let tone = if verdict.is_violation { Tone::Harm } else { Tone::Plain };
         shapes.push(
-            Shape::text("verdict".into(), at, Anchor::Start, font, verdict.title.into()).styled(tone, Finish::Strong),
+            Shape::text("verdict".into(), at, Anchor::Start, font, verdict.title.clone()).styled(tone, Finish::Strong),
         );
-        let end = text_width(verdict.title, font) + 2;
+        let end = text_width(&verdict.title, font) + 2;
         at = if font < 14 && end + 4 * font <= width { point(end, at.y) } else { point(0, at.y + line_height) };
     }
 

@@ -9,6 +9,7 @@ use super::words::{self, Wording};
 use crate::checks::linear::Finding;
 use crate::model::address::ClientId;
 use crate::model::order::Order;
+use crate::pictures::labels::Labels;
 use crate::pictures::panel::text_width;
 
 /// The positions of the first bars of a chart. All of them count from the beginning of the axis.
@@ -62,11 +63,11 @@ pub(super) const fn radius(font: i32) -> i32 {
 
 impl Layout {
     /// Lays out the first `count` bars in type of the size `font`.
-    pub(super) fn new(chart: &Chart, count: usize, wording: Wording, font: i32) -> Self {
+    pub(super) fn new(chart: &Chart, count: usize, wording: Wording, font: i32, labels: &Labels) -> Self {
         let shown = &chart.bars[..count];
         let bars = shown.iter().map(|bar| Placed {
-            request: words::request(&bar.request, wording),
-            outcome: words::outcome(bar, wording),
+            request: words::request(&bar.request, wording, labels),
+            outcome: words::outcome(bar, wording, labels),
             ..Placed::default()
         });
 

@@ -28,7 +28,7 @@ use crate::world::World;
 const BARS_MAX: usize = 24;
 
 /// Keeps the chart of a world up to date. The chart depends only on the world, and not on the way to it.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Tracker {
     last_change: TraceHash,
     last_answer: TraceHash,

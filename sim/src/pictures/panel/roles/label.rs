@@ -1,14 +1,14 @@
 //! Chooses the fullest label of an arrow that fits into its space.
 
 use alloc::format;
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::vec;
 use alloc::vec::Vec;
 
 use raftarium_core::NodeId;
 
 use super::{Arrow, Cause, Roles, words};
-use crate::pictures::panel::text_width;
+use crate::pictures::panel::{Labels, text_width};
 
 /// The space for a label.
 #[derive(Clone, Copy)]
@@ -21,11 +21,18 @@ pub(super) struct Space {
 
 impl Space {
     /// Returns the lines of the label: the reasons of a lit arrow, or else its rule.
-    pub(super) fn label(self, roles: &Roles, arrow: Arrow) -> Vec<String> {
+    pub(super) fn label(self, roles: &Roles, arrow: Arrow, labels: &Labels) -> Vec<String> {
         let causes = roles.causes_of(arrow);
         let Some((cause, servers)) = causes.first() else {
-            return if roles.is_labelled { self.wrapped(words::rule(arrow)) } else { Vec::new() };
+            let rule = labels.text(words::rule_key(arrow), words::rule(arrow));
+            return if roles.is_labelled { self.wrapped(rule) } else { Vec::new() };
         };
+        if let Some(deed) = labels.find(words::deed_key(*cause)) {
+            let names = Vec::from_iter(servers.iter().map(NodeId::to_string)).join(", ");
+            let whole = self.wrapped(&format!("{names} {deed}"));
+            return if self.holds(&whole) { whole } else { self.wrapped(deed) };
+        }
+
         let sentence = |(cause, servers): &(Cause, Vec<NodeId>)| {
             format!("{} {}", words::names(servers), words::deed(*cause, servers.len()))
         };

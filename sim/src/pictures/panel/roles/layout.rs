@@ -17,7 +17,7 @@ use alloc::vec::Vec;
 
 use super::label::Space;
 use super::{Arrow, Place, Roles, Server, words};
-use crate::pictures::panel::{Anchor, Drawing, Finish, Point, Room, Shape, Subject, Tone, point, text_width};
+use crate::pictures::panel::{Anchor, Drawing, Finish, Labels, Point, Room, Shape, Subject, Tone, point, text_width};
 
 /// The narrowest drawing in which every label fits.
 const WIDTH_MIN: i32 = 300;
@@ -82,6 +82,7 @@ fn count<T>(items: &[T]) -> i32 {
 /// A drawing in the making.
 struct Layout<'a> {
     roles: &'a Roles,
+    labels: &'a Labels,
     width: i32,
     /// The size of the labels' type.
     size: i32,
@@ -100,12 +101,18 @@ impl Roles {
     /// Lays the panel out.
     #[must_use]
     pub fn draw(&self, room: Room) -> Drawing {
+        self.draw_with(room, &Labels::default())
+    }
+
+    /// Lays the panel out with translated labels. The description stays English.
+    #[must_use]
+    pub fn draw_with(&self, room: Room, labels: &Labels) -> Drawing {
         let width = room.width.max(WIDTH_MIN);
         let size = (width / 40).min(room.height / 22).clamp(12, 20);
         let (line, rise) = (size + size / 5, (room.height / 13).clamp(11, 2 * size));
         let lines_below = if room.height < 280 { 1 } else { 2 };
         let mut layout =
-            Layout { roles: self, width, size, line, rise, lines_below, discs: Vec::new(), shapes: Vec::new() };
+            Layout { roles: self, labels, width, size, line, rise, lines_below, discs: Vec::new(), shapes: Vec::new() };
 
         // The boxes get the height that is left, if their discs can use it.
         let rows = Place::ROWS.into_iter().filter(|&row| row == Place::Crashed || !self.servers_in(row).is_empty());
@@ -197,7 +204,7 @@ impl Layout<'_> {
         ));
 
         let at = point(area.x(50), area.top + self.heading() - self.line / 2 - 1);
-        let text = words::heading(self.roles, place).into();
+        let text = words::heading(self.roles, place, self.labels).into();
         let heading = Shape::text(key("heading", place as u8), at, Anchor::Middle, self.size + 1, text);
         self.shapes.push(heading.styled(Tone::Plain, Finish::Strong));
 
@@ -206,7 +213,7 @@ impl Layout<'_> {
 
     /// Adds a row outside the boxes. It is as wide as its heading and its discs.
     fn add_row(&mut self, place: Place, top: i32, radius: i32) {
-        let (text, servers) = (words::heading(self.roles, place), self.roles.servers_in(place));
+        let (text, servers) = (words::heading(self.roles, place, self.labels), self.roles.servers_in(place));
         let (left, height) = (MARGIN + text_width(text, self.size) + self.size, self.row_height());
 
         let mut inside = Area { left, top: top + 1, width: self.width - left - 3 * MARGIN, height: height - MARGIN };
@@ -341,7 +348,7 @@ impl Layout<'_> {
     /// Adds the label of an arrow inside `area`, as close to the arrow and to `x` as it can be.
     fn add_label(&mut self, arrow: Arrow, area: Area, x: i32) {
         let space = Space { width: area.width, lines: area.height / self.line, size: self.size };
-        let lines = space.label(self.roles, arrow);
+        let lines = space.label(self.roles, arrow, self.labels);
 
         let half = (lines.iter().map(|line| text_width(line, self.size)).max().unwrap_or(0) + 1) / 2;
         let x = x.max(area.left + half).min(area.left + area.width - half);

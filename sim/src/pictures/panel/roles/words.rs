@@ -8,20 +8,52 @@ use raftarium_core::NodeId;
 
 use super::{Arrow, Cause, Place, Roles};
 use crate::model::text::list;
+use crate::pictures::labels::Labels;
 
 /// The most servers that a label names. More are counted.
 const NAMED_MAX: usize = 3;
 
 /// Returns the heading of a place.
-pub(super) fn heading(roles: &Roles, place: Place) -> &'static str {
-    match place {
-        Place::Follower => "follower",
-        Place::Candidate if roles.servers.iter().any(|server| server.is_pre_candidate) => "(pre-)candidate",
-        Place::Candidate => "candidate",
-        Place::Leader => "leader",
-        Place::Crashed => "crashed",
-        Place::Learner => "learner",
-        Place::Outside => "not a member",
+pub(super) fn heading<'a>(roles: &Roles, place: Place, labels: &'a Labels) -> &'a str {
+    let (key, english) = match place {
+        Place::Follower => ("follower", "follower"),
+        Place::Candidate if roles.servers.iter().any(|server| server.is_pre_candidate) => {
+            ("candidate", "(pre-)candidate")
+        }
+        Place::Candidate => ("candidate", "candidate"),
+        Place::Leader => ("leader", "leader"),
+        Place::Crashed => ("crashed", "crashed"),
+        Place::Learner => ("learner", "learner"),
+        Place::Outside => ("no_member", "not a member"),
+    };
+    labels.text(key, english)
+}
+
+/// Returns the key under which a language file has the label of an arrow that is not lit.
+pub(super) const fn rule_key(arrow: Arrow) -> &'static str {
+    match arrow {
+        Arrow::Campaign => "times_out",
+        Arrow::Retry => "times_out_again",
+        Arrow::Win => "wins_majority",
+        Arrow::GiveUp => "sees_leader_or_term",
+        Arrow::StepDown => "sees_term",
+        Arrow::Restart => "restarts",
+    }
+}
+
+/// Returns the key under which a language file has a [`deed`]. Causes with the same outcome share their words.
+pub(super) const fn deed_key(cause: Cause) -> &'static str {
+    match cause {
+        Cause::Timeout | Cause::TimeoutWithPreVote | Cause::Command => "times_out",
+        Cause::TimeoutAgain => "times_out_again",
+        Cause::Transfer => "takes_over",
+        Cause::PreVotes => "wins_pre_vote",
+        Cause::Majority | Cause::BothMajorities | Cause::OwnVote | Cause::UnknownVotes => "wins_majority",
+        Cause::SmallQuorum | Cause::TooFewVotes | Cause::InvalidVote => "wins_without_majority",
+        Cause::Leader | Cause::SecondLeader => "sees_leader",
+        Cause::HigherTerm => "sees_term",
+        Cause::QuorumLost | Cause::DiskStalled | Cause::Removed => "steps_down",
+        Cause::Restart => "restarts",
     }
 }
 
@@ -95,7 +127,7 @@ pub(super) fn description(roles: &Roles) -> String {
     for place in Place::BOXES.into_iter().chain(Place::ROWS) {
         let servers = Vec::from_iter(roles.servers_in(place).iter().map(|server| server.id));
         if !servers.is_empty() {
-            sentences.push(format!("{}: {}.", heading(roles, place), list(&servers)));
+            sentences.push(format!("{}: {}.", heading(roles, place, &Labels::default()), list(&servers)));
         }
     }
 

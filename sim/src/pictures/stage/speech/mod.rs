@@ -17,6 +17,7 @@ use crate::model::address::Address;
 use crate::model::op::Op;
 use crate::model::packet::PacketKind;
 use crate::model::request::Request;
+use crate::pictures::labels::Labels;
 use crate::world::view::{PacketView, View};
 
 /// The most letters of a command in a message.
@@ -59,6 +60,23 @@ pub enum Phrase {
 }
 
 impl Phrase {
+    /// Returns the name of the words in a language file.
+    #[must_use]
+    pub const fn key(self) -> &'static str {
+        match self {
+            Self::AskVote => "ask_vote",
+            Self::Grant => "grant",
+            Self::Refuse => "refuse",
+            Self::Mismatch => "mismatch",
+            Self::Acknowledge => "acknowledge",
+            Self::Answer => "answer",
+            Self::Waiting => "waiting",
+            Self::Done => "done",
+            Self::Failed => "failed",
+            Self::Unanswered => "unanswered",
+        }
+    }
+
     /// Returns the English words.
     #[must_use]
     pub const fn english(self) -> &'static str {
@@ -72,6 +90,18 @@ impl Phrase {
             Self::Failed => "refused",
             Self::Unanswered => "no answer",
             Self::Answer | Self::Done => "saved",
+        }
+    }
+}
+
+impl Saying {
+    /// Returns the words in the language of `labels`. A rare word, such as `snapshot`, is its own key.
+    #[must_use]
+    pub fn translated(&self, labels: &Labels) -> String {
+        match self {
+            Self::Phrase(phrase) => labels.text(phrase.key(), phrase.english()).into(),
+            Self::Term(term) => labels.fill("term", "term {term}", "term", &term.to_string()),
+            Self::Text(text) => labels.text(text, text).into(),
         }
     }
 }
@@ -117,6 +147,16 @@ pub fn of(packet: &PacketView, view: &View, cargo: &Cargo, shows_serial: bool) -
         return Some(Phrase::Refuse.into());
     }
     of_server(packet, cargo)
+}
+
+/// Like [`of`], in the language of `labels` and without serial numbers.
+#[must_use]
+pub fn translated(packet: &PacketView, view: &View, cargo: &Cargo, labels: &Labels) -> Option<String> {
+    let request = view.requests.iter().rfind(|request| Address::Client(request.client) == packet.from);
+    match request {
+        Some(Request { op: op @ Op::Read { .. }, .. }) => Some(translated_command(op, labels)),
+        _ => of(packet, view, cargo, false).map(|saying| saying.translated(labels)),
+    }
 }
 
 fn of_client(packet: &PacketView, request: &Request, shows_serial: bool) -> Saying {
@@ -166,6 +206,17 @@ pub fn command(op: &Op) -> String {
         Op::Put { .. } | Op::Get { .. } | Op::Delete { .. } | Op::Increment { .. } => op.to_string(),
     };
     shortened(&whole, LETTERS_MAX)
+}
+
+/// Like [`command`], in the language of `labels`. Only a read has a word.
+#[must_use]
+pub fn translated_command(op: &Op, labels: &Labels) -> String {
+    match op {
+        Op::Read { key, .. } | Op::Get { key } if labels.find("request_read").is_some() => {
+            shortened(&labels.fill("request_read", "", "key", key), LETTERS_MAX)
+        }
+        _ => command(op),
+    }
 }
 
 /// Returns the term of a message that tells a leader to step down, also if an earlier message has already done so.

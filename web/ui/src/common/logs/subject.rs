@@ -4,10 +4,10 @@
 //! as `x=1`, and numbers. The focus and the writes are certain. A number is only a hint, and never hides them.
 
 use raftarium_sim::View;
-use raftarium_sim::core::{LogIndex, NodeId};
+use raftarium_sim::core::NodeId;
 use raftarium_sim::gallery::{Beat, markup};
 
-use raftarium_sim::notation::cluster::{end_of, last_index};
+use raftarium_sim::notation::cluster::last_index;
 use raftarium_sim::story::repair::Repair;
 
 /// Returns the lowest index that should be visible, in a frame with room for `fitting` columns.
@@ -25,26 +25,6 @@ pub(super) fn first_in_question(beat: &Beat, view: &View, fitting: u64) -> Optio
     let numbers = (0..words.len()).filter(|&at| !is_term(at)).filter_map(|at| words[at].parse::<u64>().ok());
     let hints = numbers.filter(|number| (lowest_hint..=last_index(view)).contains(number));
     hints.filter(|number| !has_other_meaning(*number, view)).chain(certain).min()
-}
-
-/// Returns the lowest index that should be visible during these repairs. Of several repairs, one that deletes matters most.
-pub(super) fn first_in_repair(repairs: &[Repair], view: &View, fitting: u64) -> Option<u64> {
-    let repair = repairs.iter().min_by_key(|repair| (repair.deleted.is_empty(), repair.is_done))?;
-    let after = |index: LogIndex| index.0.saturating_sub(1);
-
-    // The entry before the first deleted one is the last that both logs share.
-    let shared = repair.deleted.first().map(|entry| after(entry.id.index));
-    let next = repair.pin.map(|pin| after(pin.next));
-    let checked = repair.check.map(|check| check.index.0);
-    let wanted = match (shared, checked, next) {
-        (Some(shared), ..) => shared,
-        (None, Some(checked), Some(next)) => checked.min(next),
-        (None, checked, next) => checked.or(next)?,
-    };
-
-    // A missing entry makes sense only beside the end of the follower's log, if that end is near enough.
-    let end = view.servers.iter().find(|server| server.id == repair.follower).map_or(wanted, |server| end_of(server).0);
-    Some(wanted.min(end.max((wanted + 2).saturating_sub(fitting))).max(1))
 }
 
 /// Returns the repaired follower whose row is most likely to fit into a frame together with the row of its leader.

@@ -3,11 +3,12 @@
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, LogIndex, NodeId};
+use raftarium_sim::notation::first_in_repair;
 use raftarium_sim::notation::{Data, Likeness, Picture, Pin, Row};
 use raftarium_sim::story::repair::{self, EntryCheck, Found, Repair};
 use raftarium_sim::{ClientId, Command, Op, Setup};
 
-use super::subject::{first_in_repair, nearest_to_leader};
+use super::subject::nearest_to_leader;
 use super::*;
 use crate::fixture::{self, request_to};
 
