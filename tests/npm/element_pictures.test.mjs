@@ -82,6 +82,15 @@ function findCollisions(element) {
   return [...covering, ...scrolling].map((box) => box.getAttribute("part") ?? "element");
 }
 
+test("a panel is laid out again for a new width, also after a change of the theme", async () => {
+  const page = await open('lesson="first-election" beat="1" show="roles"');
+  await page.locator("raft-cluster").evaluate((element) => {
+    element.setAttribute("theme", "dark");
+    element.style.width = "432px";
+  });
+  await page.locator('[part~=roles] svg[viewBox^="0 0 400 "]').waitFor();
+});
+
 test("an unknown word in show is named, and the usual picture stays", async () => {
   const page = await open('lesson="figure-8" beat="5" show="ring log"');
   await page.locator(".cell").first().waitFor();

@@ -49,6 +49,8 @@ export class Stage {
   #loading;
   /** What the last picture shows. @type {{ sim: any, state: string } | undefined} */
   #drawn;
+  /** Whether the options or the labels have changed since then. */
+  #isOutdated = false;
 
   /** @param {(command: object) => void} act Receives the command of a click on a server or a link. */
   constructor(act) {
@@ -72,7 +74,7 @@ export class Stage {
   async configure(options) {
     const isOther = options.words !== this.#options.words;
     this.#options = options;
-    this.#drawn = undefined;
+    this.#isOutdated = true;
     if (isOther) this.#loading = this.#load(options.words);
     await this.#loading;
   }
@@ -86,7 +88,7 @@ export class Stage {
     const isCurrent = () => words === this.#options.words;
     try {
       const { label, lang, picture } = await loadLabels(words);
-      if (isCurrent()) [this.label, this.lang, this.#labels, this.#drawn] = [label, lang, picture, undefined];
+      if (isCurrent()) [this.label, this.lang, this.#labels, this.#isOutdated] = [label, lang, picture, true];
     } catch (error) {
       if (isCurrent()) throw error;
     }
@@ -102,9 +104,9 @@ export class Stage {
     const { sim, beats, beat, changed } = player;
     // Between two events, only the messages and the timers move. Then the costly view is not necessary.
     const state = `${sim.hash} ${beats && !changed && `${beat} ${player.rests}`}`;
-    const isNew = sim !== this.#drawn?.sim || state !== this.#drawn?.state;
+    const isNew = this.#isOutdated || sim !== this.#drawn?.sim || state !== this.#drawn?.state;
     if (isNew) {
-      this.#drawn = { sim, state };
+      [this.#drawn, this.#isOutdated] = [{ sim, state }, false];
       this.#update(player);
     }
     if (!this.#picture.hasAttribute("hidden")) {
