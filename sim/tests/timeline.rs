@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId};
-use raftarium_sim::{Command, CommandError, RUN_END, Setup, Timeline, TraceEvent};
+use raftarium_sim::swarm::{self, Profile};
+use raftarium_sim::{Command, CommandError, Driver, RUN_END, Setup, Timeline, TraceEvent};
 
 use crate::fixture::put;
 
@@ -48,6 +49,25 @@ fn every_seek_to_a_moment_shows_the_same_state() {
         assert_eq!(&timeline.view(), view, "at {}", moments[position]);
     }
     assert_eq!(timeline.end(), ms(6_000), "the future that was seen stays known");
+}
+
+/// Checkpoints omit the applied entries of each log, and faults give the logs many different shapes.
+#[test]
+fn a_checkpoint_restores_the_whole_world_after_random_faults() {
+    let mut checkpoints = 0;
+    for seed in 0..12 {
+        let run = swarm::trial(seed, Profile::Chaos, Duration::from_secs(4)).run;
+        let (mut driver, mut timeline) = (Driver::new(run.clone()).unwrap(), Timeline::replay(run).unwrap());
+
+        for moment in (1..=20).map(|fifth| ms(200 * fifth)) {
+            driver.run_until(moment, |_| {});
+            timeline.seek(ms(4_100));
+            timeline.seek(moment);
+            assert!(timeline.world() == driver.world(), "seed {seed}, at {moment}");
+        }
+        checkpoints += timeline.memory().copies;
+    }
+    assert!(checkpoints > 50, "{checkpoints} checkpoints");
 }
 
 #[test]

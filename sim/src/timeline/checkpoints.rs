@@ -131,14 +131,20 @@ impl Checkpoints {
 
     /// Drops checkpoints until the others take at most `max` bytes. The checkpoint whose removal leaves the least
     /// harmful gap goes first. A gap is more harmful the longer it is in relation to the whole run, and in relation to
-    /// its distance from the current moment.
+    /// its distance from the current moment. A look at the past usually ends with a jump back to the end of the branch,
+    /// so its last checkpoint counts as near.
     pub(super) fn thin(&mut self, path: &[Stretch], steps: u64, max: usize) {
         while self.bytes > max && self.kept.len() > 1 {
             let longest = self.kept.iter().map(|kept| kept.world.steps()).max().unwrap_or(0).max(1);
+            let last = self.latest(path, |_| true).world.steps();
             let harm = |place: usize| {
                 let (kept, at) = (&self.kept[place], self.kept[place].world.steps());
                 let on_path = path.iter().any(|stretch| stretch.branch == kept.branch && at <= stretch.last_step);
-                let near = if on_path { at.abs_diff(steps) } else { longest };
+                let near = match on_path {
+                    true if at == last => 0,
+                    true => at.abs_diff(steps),
+                    false => longest,
+                };
                 let earlier = self.kept.iter().map(|other| other.world.steps()).filter(|&other| other < at);
                 let before = self.kept.get(place - 1).filter(|before| before.branch == kept.branch);
                 let after = self.kept.get(place + 1).filter(|after| after.branch == kept.branch);

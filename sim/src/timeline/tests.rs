@@ -114,3 +114,52 @@ fn a_timeline_seeks_and_reads_even_discarded_records(part: Part) {
     }
 }
 test_in_two_parts!(a_timeline_seeks_and_reads_even_discarded_records);
+
+#[test]
+fn a_jump_forward_reaches_the_same_world_as_its_steps() {
+    for (seed, mut timeline) in worlds(0..6) {
+        let end = timeline.end();
+        for (from, to) in [(0, 10), (1, 7), (8, 9), (3, 10)] {
+            let [from, to] = [from, to].map(|tenths| Instant::from_micros(end.as_micros() / 10 * tenths));
+            timeline.seek(from);
+            let mut stepped = timeline.clone();
+            while stepped.step_until(to) {}
+            stepped.seek(to);
+
+            timeline.seek(to);
+            assert!(timeline.world == stepped.world, "seed {seed}, from {from} to {to}");
+            let last = |timeline: &Timeline| timeline.records().iter().rev().take(100).cloned().collect::<Vec<_>>();
+            assert_eq!(last(&timeline), last(&stepped), "seed {seed}, from {from} to {to}");
+        }
+    }
+}
+
+#[test]
+fn the_landmarks_of_each_branch_are_those_of_its_trace_until_they_are_dropped() {
+    let (mut complete, mut dropped) = (0, 0);
+    for (seed, played) in worlds(0..4) {
+        let mut timeline = Timeline::replay(played.run()).expect("it was played");
+        timeline.set_budget(if seed % 2 == 0 { BUDGET } else { BUDGET_MIN });
+        timeline.seek(played.end());
+        for second in [6, 3, 4] {
+            timeline.seek(Instant::from_millis(1_000 * second));
+            timeline.dispatch(Command::HealAll).expect("it is always possible");
+            timeline.advance(Duration::from_secs(2));
+        }
+        assert!(timeline.tree.landmark_bytes() <= timeline.budget.landmarks());
+
+        for branch in timeline.branches() {
+            timeline.switch(branch.id).expect("it exists");
+            let trace = timeline.recall(0..u64::MAX);
+            let mut expected = trace.iter().rev().filter(|record| Landmark::of(record, &[]).is_some());
+            let mut end = RecordId(u64::MAX);
+            loop {
+                let Ok(found) = timeline.last_landmark(end, &|_| true) else { break dropped += 1 };
+                assert_eq!(found, expected.next(), "seed {seed}, {}", branch.id);
+                let Some(found) = found else { break complete += 1 };
+                end = found.id;
+            }
+        }
+    }
+    assert!(complete > 0 && dropped > 0, "{complete} complete, {dropped} dropped");
+}

@@ -103,32 +103,3 @@ fn is_equal(one: &Entry, other: &Entry) -> bool {
         _ => one == other,
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use core::time::Duration;
-
-    use super::*;
-    use crate::swarm::{self, Profile};
-    use crate::world::driver::Driver;
-
-    #[test]
-    fn packing_changes_neither_the_world_nor_its_copy() {
-        let mut omitted = 0;
-        for seed in 0..12 {
-            let mut driver =
-                Driver::new(swarm::trial(seed, Profile::Chaos, Duration::from_secs(4)).run).expect("valid");
-            for tenth in 1..=40 {
-                driver.run_until(Instant::from_millis(100 * tenth), |_| {});
-                let mut world = driver.world().clone();
-
-                let (packed, weight) = PackedWorld::of(&mut world, usize::MAX);
-                assert!(packed.expect("it fits").unpack() == world, "seed {seed}, {}", world.now());
-                assert!(PackedWorld::of(&mut world, weight.bytes - 1).0.is_none());
-                assert!(world == *driver.world(), "seed {seed}, {}", world.now());
-                omitted += weight.entries;
-            }
-        }
-        assert!(omitted > 1_000, "{omitted} entries");
-    }
-}

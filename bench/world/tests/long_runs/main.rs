@@ -145,6 +145,11 @@ fn a_jump_to_the_known_end_replays_only_the_last_part_of_the_run() {
 
     assert!(jump < whole_run / 8, "{jump} bytes, and {whole_run} for the run");
     assert_eq!(timeline.world().view(), world.view());
+
+    // These jumps make new checkpoints, for which others must go.
+    (1..6).rev().for_each(|tenth| timeline.seek(Instant::from_micros(end.as_micros() / 10 * tenth)));
+    let later_jump = work(|| timeline.seek(end));
+    assert!(later_jump <= 2 * jump, "{later_jump} bytes after {jump}");
     assert_eq!(timeline.records().last().map(|last| last.id.0 + 1), Some(world.record_count()));
 }
 
