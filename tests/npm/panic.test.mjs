@@ -16,6 +16,7 @@ test("after a panic, every call throws an error that contains the run", async ()
   other.advance(10);
   sim.advance(1_000);
   sim.dispatch({ type: "crash", server: 1 });
+  assert.throws(() => sim.crash(1), RaftariumError);
   const { setup, commands } = sim.toJSON();
   const run = { setup, commands };
 

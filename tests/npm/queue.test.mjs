@@ -117,3 +117,14 @@ test("an invalid request is refused at once, even if it would wait", () => {
   assert.throws(() => sim.dispatch({ type: "request", client: 1, op }), { code: "client-busy", message: /enqueue/ });
   assert.equal(sim.hash, hash);
 });
+
+test("a write is a single command, however many clients are busy", (t) => {
+  const sim = new Simulation({ seed: 1 });
+  const dispatch = t.mock.method(sim, "dispatch");
+
+  writeMany(sim, 5);
+  sim.write("x", "1", { client: 2 });
+
+  const types = dispatch.mock.calls.map((call) => call.arguments[0].type);
+  assert.deepEqual(types, ["request", "request", "request", "enqueue", "enqueue", "enqueue"]);
+});

@@ -9,6 +9,9 @@ import { warnOfUnknownOptions } from "./warn.js";
 
 /** @typedef {{ id?: number, droppedAt?: number }} QueueStatus A request that still waits has neither field. */
 
+/** Calls a method that the types don't list. @param {Simulation} sim @param {string} name @param {unknown[]} values */
+const callPrivate = (sim, name, ...values) => Reflect.get(sim, name).apply(sim, values);
+
 /** Follows a request that a client has sent. @param {Simulation} sim @param {ClientRequest} first */
 function followSent(sim, first) {
   return live(() => {
@@ -40,7 +43,7 @@ function followQueued(sim, { client, server, op }, at) {
 
   return live(() => {
     /** @type {QueueStatus} */
-    const { id, droppedAt } = Reflect.get(sim, "_queueStatus").call(sim, at) ?? {};
+    const { id, droppedAt } = callPrivate(sim, "_queueStatus", at) ?? {};
     if (droppedAt !== undefined) return { ...unsent, status: { type: "unknown", at: droppedAt } };
     return id === undefined ? unsent : (sim.request(id) ?? unsent);
   });
@@ -76,13 +79,6 @@ function inspect(request, op) {
   }
 }
 
-/** Returns the number of requests, without the cost of a view. @param {Simulation} sim */
-function countRequests(sim) {
-  let count = 0;
-  for (let step = 2 ** 30; step >= 1; step /= 2) if (sim.request(count + step - 1)) count += step;
-  return count;
-}
-
 /** Returns the method `dispatch`. @param {(command: Command) => number} dispatch */
 export function creating(dispatch) {
   /** @this {Simulation} @param {Command} command @param {{ created?: boolean }} [options] */
@@ -95,7 +91,8 @@ export function creating(dispatch) {
     let request = null;
     if (command.type === "request" || command.type === "requests") {
       // Other clients can send requests at the same moment.
-      for (let id = countRequests(this) - 1; id >= 0 && request?.client !== command.client; id -= 1) request = this.request(id);
+      const count = callPrivate(this, "_requestCount");
+      for (let id = count - 1; id >= 0 && request?.client !== command.client; id -= 1) request = this.request(id);
     }
     const server = command.type === "addServer" ? this.view({ last: 0 }).servers.length : null;
     return { at, request: request && followSent(this, request), server };
@@ -111,19 +108,10 @@ export function creating(dispatch) {
  * @param {RequestOptions} [options]
  */
 function ask(sim, op, options) {
-  const first = options?.client ?? 1;
-  for (let client = first; ; client += 1) {
-    try {
-      return sim.dispatch({ ...options, type: "request", client, op }, { created: true }).request;
-    } catch (error) {
-      const code = error instanceof RaftariumError && error.code;
-      if (code === "unknown-client" && client > first) break;
-      if (code !== "client-busy") throw error;
-      if (client === options?.client) break;
-    }
-  }
-
-  return sim.dispatch({ ...options, type: "enqueue", op }, { created: true }).request;
+  const client = callPrivate(sim, "_sender", options?.client);
+  /** @type {Command} */
+  const command = client === undefined ? { ...options, type: "enqueue", op } : { ...options, type: "request", client, op };
+  return sim.dispatch(command, { created: true }).request;
 }
 
 /** Refuses arguments that are no strings, under the names that the caller knows. @param {Record<string, unknown>} texts */
@@ -173,19 +161,8 @@ export const short = {
     // This also refuses an unknown server.
     if (!own?.role) this.restart(server);
     else if (own.paused) this.dispatch({ type: "resume", server });
-    const away = isolated(this);
+    const away = new Set(callPrivate(this, "_isolated"));
     const others = cuts.flatMap(({ from, to }) => (from === server ? [to] : to === server ? [from] : []));
     for (const to of new Set(others)) if (!away.has(to)) this.dispatch({ type: "heal", from: server, to });
   },
 };
-
-/** Returns the servers that were isolated, and have not got a link back. @param {Simulation} sim */
-function isolated(sim) {
-  const [away, { now }, { commands, setup }] = [new Set(), sim, sim.toJSON()];
-  for (const { command } of commands.filter(({ at }) => at <= now)) {
-    if (command.type === "isolate") away.add(command.server);
-    if (command.type === "heal") [command.from, command.to].forEach((id) => away.delete(id));
-    if (command.type === "healAll" || command.type === "partition") away.clear();
-  }
-  return away.size < setup.servers ? away : new Set();
-}

@@ -40,9 +40,18 @@ impl Reproduction {
         CURRENT.with(RefCell::take);
     }
 
-    /// Adds a command before it is carried out, so that the report of a panic contains it.
-    pub(crate) fn trying(&self, command: sim::Timed) {
-        self.0.borrow_mut().commands.push(command);
+    /// Adds a command before it is carried out, so that the report of a panic contains it. Returns its position, which is
+    /// the one that a timeline gives it.
+    pub(crate) fn trying(&self, command: sim::Timed) -> usize {
+        let commands = &mut self.0.borrow_mut().commands;
+        let position = commands.partition_point(|timed| timed.at <= command.at);
+        commands.insert(position, command);
+        position
+    }
+
+    /// Removes the command at a position, because the timeline has refused it.
+    pub(crate) fn refused(&self, position: usize) {
+        self.0.borrow_mut().commands.remove(position);
     }
 
     /// Replaces the commands with those of the timeline.

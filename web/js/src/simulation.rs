@@ -228,6 +228,45 @@ impl Simulation {
         Ok(to_js(&self.timeline.world().queue_status(at)))
     }
 
+    /// Returns the number of requests, for `shell/short.js`.
+    #[wasm_bindgen(js_name = _requestCount, skip_typescript)]
+    pub fn request_count(&self) -> usize {
+        self.timeline.world().requests().len()
+    }
+
+    /// Returns the client that a new request goes to, for `shell/short.js`: the wanted one, or else the first free one. Returns
+    /// `undefined` if the request must wait. An invalid client is returned as it is, so that `dispatch` refuses it.
+    #[wasm_bindgen(js_name = _sender, skip_typescript)]
+    pub fn sender(&self, wanted: JsValue) -> JsValue {
+        let mut free = self.timeline.world().free_clients().map(|client| f64::from(client.0));
+        if wanted.is_null_or_undefined() {
+            return free.next().into();
+        }
+
+        let exists = |id: &f64| id.fract() == 0.0 && (1.0..=f64::from(self.timeline.setup().clients)).contains(id);
+        let is_busy = wanted.as_f64().filter(exists).is_some_and(|id| free.all(|other| other != id));
+        if is_busy { JsValue::UNDEFINED } else { wanted }
+    }
+
+    /// Returns the servers that were isolated and have not got a link back, for `shell/short.js`. If that holds for all
+    /// servers, it returns none.
+    #[wasm_bindgen(js_name = _isolated, skip_typescript)]
+    pub fn isolated(&self) -> JsValue {
+        let mut away = Vec::new();
+        for timed in self.timeline.commands().iter().take_while(|timed| timed.at <= self.timeline.now()) {
+            match timed.command {
+                sim::Command::Isolate { server } if !away.contains(&server) => away.push(server),
+                sim::Command::Heal { from, to, .. } => away.retain(|server| *server != from && *server != to),
+                sim::Command::HealAll | sim::Command::Partition { .. } => away.clear(),
+                _ => {}
+            }
+        }
+        if away.len() >= self.timeline.setup().servers as usize {
+            away.clear();
+        }
+        to_js(&away)
+    }
+
     /// Schedules a command for a later time. If the simulation has already gone beyond that time, this creates a new
     /// branch.
     ///
@@ -527,9 +566,12 @@ impl Simulation {
         action: impl FnOnce(&mut Timeline) -> Result<T, sim::CommandError>,
     ) -> Result<T, Failure> {
         self.reproduction.watch();
-        self.reproduction.trying(command);
+        let position = self.reproduction.trying(command);
         let result = action(&mut self.timeline);
-        self.reproduction.settle(self.timeline.commands());
+        match result {
+            Ok(_) => self.reproduction.settle(self.timeline.commands()),
+            Err(_) => self.reproduction.refused(position),
+        }
         Ok(result?)
     }
 }
