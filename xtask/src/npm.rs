@@ -11,7 +11,7 @@ use crate::workspace::Profile;
 use crate::{fresh, process, steps, workspace};
 
 /// The folder of the package, with its package.json.
-const PACKAGE: &str = "web/js";
+pub(crate) const PACKAGE: &str = "web/js";
 /// The crate whose build script generates code.
 const GENERATED: &str = "raftarium-js";
 /// Options of `wasm-opt` for small downloads. By default, it inlines more functions and sorts them. The file is then

@@ -2,6 +2,7 @@
 //!
 //! Each benchmark builds its programs, has [`runner`] run them in turns, and returns a [`table::Table`].
 
+mod package;
 mod race;
 mod runner;
 mod services;
@@ -35,6 +36,9 @@ pub(crate) struct Options {
     /// Run one short round
     #[arg(long)]
     quick: bool,
+    /// Compare the npm package with another build of it, which is unpacked in this folder
+    #[arg(long, value_name = "FOLDER")]
+    against: Option<PathBuf>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -43,6 +47,8 @@ enum Benchmark {
     Race,
     /// The speed of the simulator, native and in wasm
     Worlds,
+    /// The calls of the npm package, in short and long runs
+    Package,
     /// Complete services over the network. Leaves out the libraries that are not installed
     Services,
 }
@@ -64,11 +70,12 @@ impl Options {
 ///
 /// If a program cannot be built, fails, or prints no valid result. A missed goal is not an error.
 pub(crate) fn run(options: &Options) -> Result<()> {
-    for benchmark in [Benchmark::Race, Benchmark::Worlds, Benchmark::Services] {
+    for benchmark in [Benchmark::Race, Benchmark::Worlds, Benchmark::Package, Benchmark::Services] {
         if options.only.is_none_or(|only| only == benchmark) {
             let table = match benchmark {
                 Benchmark::Race => race::measure(options),
                 Benchmark::Worlds => worlds::measure(options),
+                Benchmark::Package => package::measure(options),
                 Benchmark::Services => services::measure(options),
             }?;
             print!("\n{table}");

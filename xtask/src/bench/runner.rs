@@ -95,6 +95,11 @@ impl Series {
     }
 
     #[cfg(test)]
+    pub(super) const fn of_samples(samples: Vec<Sample>) -> Self {
+        Self(samples)
+    }
+
+    #[cfg(test)]
     pub(super) fn of(speeds: &[f64]) -> Self {
         Self(speeds.iter().map(|&speed| Sample { speed, details: vec![1.0, 2.0, 3.0] }).collect())
     }
