@@ -24,7 +24,7 @@ const STYLE = `
 .control [aria-pressed=true]{border-color:#0000;background:var(--blue);color:var(--on-deep)}
 .control [aria-pressed=false]{border-color:var(--blue);color:var(--blue)}
 .control [aria-pressed]{font-weight:600}
-.control .chip{width:2.7em;padding:0;border-radius:2em}
+.control .chip{flex:1 1 2.2em;max-width:2.7em;padding:0;border-radius:2em}
 .control .chip[aria-disabled=true]{border:1.5px dashed var(--blue);background:color-mix(in srgb,var(--blue) 17%,var(--back));color:var(--ink);opacity:1;cursor:default}
 .control [role=switch]{display:flex;gap:.6em;align-items:center;padding:0;border:0;background:none;font-size:1em;font-weight:600;text-align:left}
 .track{flex:none;box-sizing:border-box;width:2.75em;height:1.6em;padding:.2em;border-radius:1em;background:var(--grey)}

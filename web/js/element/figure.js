@@ -49,6 +49,8 @@ export class Figure {
     this.#shared = [...opening, ...told].map((beat) => ({ ...beat, at: Math.min(beat.at, at) }));
     if (this.#shared.length === 0) this.#shared.push({ ...caption(""), begins: 0 });
     this.#shared.at(-1).at = at;
+    // The focus of this question is a tinted group. Its usual blue rings would look like picked voters.
+    if (this.control.candidate) this.#shared.at(-1).focus = undefined;
 
     /** The servers that the question points at. @type {number[]} */
     this.focus = (JSON.parse(text).steps[step].focus ?? []).map((/** @type {string} */ name) => parseInt(name.slice(1), 10));
