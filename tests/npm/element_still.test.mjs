@@ -57,6 +57,16 @@ for (const [name, body, options] of [
   });
 }
 
+test("a picture keeps the position of its slider", async () => {
+  const answers = [3, 4, 5].map((servers) => ({ text: `${servers}`, world: { servers }, steps: [{ after: 1, say: `${servers} servers` }] }));
+  const scenario = JSON.stringify({ version: 1, steps: [{ ask: { question: "Servers", answers } }] });
+  const page = await site.open("plain.html", { body: `<raft-cluster lesson><script type="application/json">${scenario}</script></raft-cluster>` });
+
+  await page.getByRole("slider").press("End");
+  const picture = await page.locator("raft-cluster").evaluate(async (element) => (await element.still()).text());
+  assert.match(picture, /<input [^>]*value="2"/);
+});
+
 test("an author's text stays text in the picture, and a hidden figure has no picture", async () => {
   const text = "Is &lt;script&gt;alert(1)&lt;/script&gt; text?\nS1: 1\nS2: 1";
   const page = await site.open("plain.html", { body: `<raft-cluster whiteboard>${text}</raft-cluster>` });

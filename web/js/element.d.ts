@@ -72,7 +72,7 @@ export class RaftCluster extends HTMLElement {
   back(): boolean;
 
   /**
-   * Returns what the element shows as an SVG picture of the same size, without its controls. Rejects before the event `ready`,
+   * Returns what the element shows as an SVG picture of the same size, without its buttons. Rejects before the event `ready`,
    * and while the element is hidden.
    */
   still(): Promise<Blob>;

@@ -8,10 +8,14 @@ const SVG = "http://www.w3.org/2000/svg";
 const OWN_STYLES = ["width", "height", "box-sizing", "font-family", "font-size", "font-weight", "line-height", "padding", "border", "border-radius"];
 
 /**
- * A picture has no motion and no controls. The controls keep their room, so the live figure has the same size. A picture also
- * counts as a screen without a mouse, which would show all links so that a finger can cut them.
+ * A picture has no motion and no buttons. The buttons keep their room, so the live figure has the same size, and a switch, a slider
+ * or the picked voters stay, because they say what the picture shows. A picture also counts as a screen without a mouse, which would
+ * show all links so that a finger can cut them.
  */
-const STILL = "*{animation:none!important;transition:none!important}footer{visibility:hidden}:not(.used,.cut)>.wire{stroke:none}";
+const STILL = `*{animation:none!important;transition:none!important}
+footer{visibility:hidden}
+[role=switch],.input:has(.slider,.chips),.ballots{visibility:visible}
+:not(.used,.cut)>.wire{stroke:none}`;
 
 /**
  * @param {HTMLElement} element
@@ -31,6 +35,8 @@ export function drawStill(element, style) {
   host.className = "host";
   host.style.cssText = `${ownStyles(element, shadowRoot)}overflow:hidden`;
   host.append(...Array.from(shadowRoot.children, (child) => child.cloneNode(true)));
+  // The position of a slider is no attribute, so it would not be saved.
+  host.querySelectorAll("input").forEach((input) => input.setAttribute("value", input.value));
 
   const sheet = document.createElementNS(SVG, "style");
   sheet.textContent = withoutShadow(style + STILL + partStyles(element));

@@ -27,7 +27,7 @@ export const STYLE = `
 p{margin:0}
 ::slotted(img){max-width:100%;min-height:0;object-fit:contain}
 .sourced::slotted(pre){display:none!important}
-[role=alert],.unread{color:var(--bad)}
+[role=alert],.unread{color:var(--bad);overflow-wrap:anywhere}
 .say{display:grid;line-height:1.3}
 .say>*{grid-area:1/1}
 .say>*+*{visibility:hidden}
@@ -200,7 +200,7 @@ button:focus-visible{outline:2px solid var(--blue);outline-offset:2px}
 @container (max-width:22px){.cell span{display:none}}
 @container (max-width:539px){.joint .voter{width:1.5em;height:1.5em}.joint .voter span{display:none}.introduction .short{display:none}}
 @container (min-width:540px){main{grid-template:minmax(0,1fr)/1fr 1fr;gap:0 3cqw}:is(.is-long,.is-paneled){grid-template-columns:3fr 4fr}.answers{margin-top:.3em}main{grid-auto-rows:auto}main:not(.is-long) .logs{font-size:.92em}main:not(.is-long) .logs:not(.crowd) .row:not(.head){flex-basis:2.55em}.logs .legend{font-size:max(12px,.8em)}.side{height:100%}.is-ringless .side{flex-direction:row;align-items:center;gap:3cqw}.is-ringless.is-paneled .side>*{flex:1 1 0;min-width:0}.is-ringless .drawn{height:16em;max-height:100%}
-:host(:not([hide-logs]:not([hide-logs=false]))) :is(:not(.live)>*,.is-silent).is-metered:not(.is-ringless,.is-sideless){grid-template-rows:2.5em minmax(0,1fr);--second-goal:none;--ring:1/3;--meter:2;--under:2;--inline:auto auto;--row:2;--stack:row;--stacked:center;--title:1.8}
+:host(:not([hide-logs]:not([hide-logs=false]))) :is(:not(.live)>*,.is-silent).is-metered:not(.is-ringless,.is-sideless){grid-template-rows:minmax(2.5em,auto) minmax(0,1fr);--second-goal:none;--ring:1/3;--meter:2;--under:2;--inline:auto auto;--row:2;--stack:row;--stacked:center;--title:1.8}
 .ring{grid-row:var(--ring,1)}.side{grid-area:var(--under,1)/2}.meter{grid-column:var(--meter,1);grid-template-columns:var(--inline);align-items:start;column-gap:.5em}.meter>div{grid-column:var(--row,1)}.counts{line-height:var(--title,1.2)}
 .live{position:relative}.live .legend{min-height:2.8em;align-content:start}.live .note{display:flex}.live .say{min-height:4.2em;padding-right:14.5em}.live main:not(.is-silent) .meter{position:absolute;grid-area:auto;top:0;right:0;--inline:auto auto;--row:2;--stack:row;--stacked:center;--title:2;font-size:.75em}.live .voter{width:2.2em;height:2.2em}}
 `;
