@@ -192,7 +192,7 @@ fn the_answers_within_a_scene_are_played_in_its_world() {
 
     let played: Vec<_> = lesson.answers().map(|(answer, scenario)| (answer, scenario.play().is_ok())).collect();
 
-    assert_eq!(played, [("Three".into(), true), ("S3".into(), true), ("S5".into(), false)]);
+    assert_eq!(played, [("Three", true), ("S3", true), ("S5", false)]);
 }
 
 #[test]

@@ -50,7 +50,8 @@ pub(crate) fn run(loaded: &Loaded, name: &str, format: Format) -> Exit {
         let failure = scenario.play().err()?;
         Some(AnswerReport { answer, at_us: failure.at.as_micros(), reason: failure.to_string() })
     };
-    let answers: Vec<_> = loaded.scenario.answers().filter_map(failed).collect();
+    let answers: Vec<_> =
+        loaded.scenario.all_positions().into_iter().map(|it| (it.name(), it.scenario)).filter_map(failed).collect();
     let fails = played.is_err() || !answers.is_empty();
     if format == Format::Json {
         say::json(&report(loaded, &played, answers));

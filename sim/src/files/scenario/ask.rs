@@ -7,7 +7,7 @@ use raftarium_core::{LogIndex, Mistakes, NodeId};
 use serde::{Deserialize, Serialize};
 
 use super::play::check_steps;
-use super::{Place, Problem, Scenario, Step, World};
+use super::{Place, Position, Problem, Scenario, Step, World};
 use crate::model::command::Command;
 use crate::model::name::Name;
 use crate::model::rule::Rule;
@@ -197,17 +197,24 @@ impl Scenario {
 
     /// Returns the scenario of each answer to each question, with the text of the answer. This includes the questions
     /// in the steps of an answer, and each pick of a candidate's voters.
-    pub fn answers(&self) -> impl Iterator<Item = (String, Self)> {
-        self.answers_in(&self.steps).into_iter()
+    pub fn answers(&self) -> impl Iterator<Item = (&str, Self)> {
+        self.all_positions().into_iter().map(|position| (position.answer.text.as_str(), position.scenario))
+    }
+
+    /// Like [`answers`](Self::answers), with the voters of each pick.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn all_positions(&self) -> Vec<Position<'_>> {
+        self.positions_in(&self.steps)
     }
 
     /// Returns the answers to the questions in `steps`, which are the last steps of this scenario.
-    fn answers_in(&self, steps: &[Step]) -> Vec<(String, Self)> {
+    fn positions_in<'a>(&self, steps: &'a [Step]) -> Vec<Position<'a>> {
         let mut found = Vec::new();
         for (number, step) in (self.steps.len() - steps.len()..).zip(steps) {
             for position in step.ask.iter().flat_map(|ask| self.positions(number, ask)) {
-                let nested = position.scenario.answers_in(&position.answer.steps);
-                found.push((position.name(), position.scenario));
+                let nested = position.scenario.positions_in(&position.answer.steps);
+                found.push(position);
                 found.extend(nested);
             }
         }
