@@ -1,9 +1,12 @@
 // The still picture of a figure, compared with a screenshot of the figure itself.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import path from "node:path";
 import { after, afterEach, test } from "node:test";
 
 import { start } from "./element/browser.mjs";
+import { installed } from "./harness.mjs";
 
 const site = await start();
 afterEach(site.closePages);
@@ -56,6 +59,15 @@ for (const [name, body, options] of [
     assert.ok(share < 0.002, `${share} of the picture differs`);
   });
 }
+
+test("the manual's button saves a picture", async () => {
+  const manual = readFileSync(path.join(installed, "manual/element.md"), "utf8");
+  const [example] = manual.match(/<button id="save">.*?<\/script>/s);
+  const page = await site.open("plain.html", { body: `<raft-cluster lesson="figure-8" beat="5"></raft-cluster>${example}` });
+
+  const [download] = await Promise.all([page.waitForEvent("download"), page.getByText("Save the picture").click()]);
+  assert.match(readFileSync(await download.path(), "utf8"), /^<svg [^>]*><title>Three of five servers have x=2/);
+});
 
 test("a picture keeps the position of its slider", async () => {
   const answers = [3, 4, 5].map((servers) => ({ text: `${servers}`, world: { servers }, steps: [{ after: 1, say: `${servers} servers` }] }));
