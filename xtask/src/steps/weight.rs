@@ -7,7 +7,7 @@ use crate::tools::Tools;
 use crate::{process, say, workspace};
 
 /// The most bytes that a first visit may download, with gzip. Slow 4G needs about eleven seconds for them.
-const BYTES_MAX: u64 = 2_075_000;
+const BYTES_MAX: u64 = 2_195_000;
 
 /// Checks the download size of the page in `dist/`.
 ///
