@@ -154,6 +154,12 @@ fn with_notes(text: &str, seed: u64) -> Option<Board> {
     with_notes(&edited, seed)
 }
 
+#[test]
+fn a_row_that_begins_like_a_rule_is_no_server() {
+    let board = read("S1: 1 1 2\nwithout: 1 ?").expect("a board");
+    assert_eq!((board.servers.len(), board.unread.len()), (1, 1));
+}
+
 fn no_text_makes_the_reader_panic_and_each_board_reads_back(part: Part) {
     let texts = Vec::from_iter(
         cases().into_iter().map(|(text, _)| text).chain(EXAMPLES.iter().map(|example| example.text.into())),

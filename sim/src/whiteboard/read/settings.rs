@@ -49,8 +49,10 @@ impl Settings {
             return LineKind::Size;
         }
 
-        // "Without a leader, who commits?" changes no rule.
-        if line.is_question() {
+        // "Without a leader, who commits?" changes no rule. In `without: 1 ?`, the question mark is an entry, and a row
+        // with such a name would read as a rule once the board has written it.
+        let has_unknown_entry = line.words.contains(':') && line.words.ends_with(" ?");
+        if line.is_question() && !has_unknown_entry {
             return LineKind::Open;
         }
         let reason = match changes::read(&line.words, self.changes) {
