@@ -146,3 +146,16 @@ test("an element that returns to the document continues its run, unless its attr
   assert.deepEqual(await leave(""), left);
   assert.equal((await leave("it.setAttribute('seed', 1)"))[0], 0);
 });
+
+test("a lesson for the course keeps all its beats, although it has questions", async () => {
+  const ask = { question: "Who leads?", answers: [{ text: "S1", right: true }, { text: "S2" }] };
+  const steps = [
+    { at: 1, say: "S1 stands.", do: [{ time_out: "S1" }] },
+    { when: { leads: "S1" }, say: "S1 has won.", ask },
+    { after: 10, say: "S1 sends heartbeats." },
+  ];
+  const lesson = `data:application/json,${encodeURIComponent(JSON.stringify({ version: 1, title: "Votes", group: "course", steps }))}`;
+  const page = await browser.open("plain.html", { body: `<raft-cluster lesson="${lesson}" beat="3"></raft-cluster>` });
+
+  assert.equal(await page.getByRole("status").first().textContent(), "S1 sends heartbeats.");
+});

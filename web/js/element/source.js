@@ -34,8 +34,9 @@ async function playScenario(text, name, { isInline }) {
   const sim = explaining(`${name} can't be read: `, () => Simulation.fromScenario(text));
   let player;
   try {
-    const { title = "", look, steps } = JSON.parse(text);
-    const hasControl = steps.some(({ ask }) => ask);
+    const { title = "", group, look, steps } = JSON.parse(text);
+    // The questions of a lesson for the course are a quiz on the page, and its story goes on after them.
+    const hasControl = group !== "course" && group !== "exam" && steps.some(({ ask }) => ask);
     // A figure checks its shared steps together with its positions.
     const { failure } = sim.outcome;
     if (failure && !hasControl) throw new Error(`${name} fails in line ${failure.line}: ${failure.reason}`);
