@@ -76,6 +76,7 @@ pub use {
     model::{kv::Kv, order::Order, paper, reason},
     pictures::{chart, notation, panel, stage},
     timeline::compare::{self, Lockstep, Parting},
+    world::state_diffs::{StateDiff, StateDiffs},
     world::{backlog::QueueStatus, driver::Driver, members::Members},
 };
 

@@ -125,7 +125,7 @@ impl Node {
     /// before any other call.
     #[cfg(feature = "lab")]
     #[doc(hidden)]
-    pub const fn entries_mut(&mut self) -> &mut alloc::vec::Vec<crate::Entry> {
+    pub const fn entries_mut(&mut self) -> (&mut alloc::vec::Vec<crate::Entry>, &mut crate::Unchanged) {
         self.persistent.entries_mut()
     }
 

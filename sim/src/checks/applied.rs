@@ -35,6 +35,11 @@ impl Applied {
         self.entries.iter_from(index).map(|(entry, _)| entry)
     }
 
+    /// Returns an index up to which both lists are known to be equal. An entry never changes after it is in a list.
+    pub(super) fn common_end(&self, other: &Self) -> LogIndex {
+        self.entries.common_end(&other.entries)
+    }
+
     pub(super) fn check(&mut self, server: NodeId, entry: &Entry) -> Option<Finding> {
         let Some((known, first)) = self.entries.get(entry.id.index) else {
             self.entries.insert(entry.id.index, (entry.clone(), server));

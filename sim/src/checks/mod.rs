@@ -36,7 +36,7 @@ use raftarium_core::{Entry, EntryId, LogIndex, Message, Node, NodeId, Payload, R
 use crate::checks::linear::Origin;
 use crate::model::footprint::TEXT;
 use crate::model::key::KeyOutcome;
-use crate::model::kv::{Effect, Kv};
+use crate::model::kv::{Effect, Kv, PAIR_BYTES};
 use crate::model::op::Op;
 use crate::model::request::RequestId;
 use crate::model::rule::{Check, Rule};
@@ -151,6 +151,16 @@ impl Checks {
             + self.told.len() * 4 * TEXT
     }
 
+    /// Estimates the size of the maps of all keys in bytes. A copy shares them, until the original changes these keys.
+    pub(crate) const fn key_bytes(&self) -> usize {
+        self.reference().pairs().len() * PAIR_BYTES + self.clients.history.key_bytes()
+    }
+
+    /// Returns the state machine that has applied the [first entry](Self::applied_from) at each index.
+    pub(crate) const fn reference(&self) -> &Kv {
+        self.states.reference()
+    }
+
     /// Adds a server.
     pub(crate) fn add_server(&mut self) {
         self.logs.add_server();
@@ -259,6 +269,11 @@ impl Checks {
     /// Returns the entries that were applied first at each index, from `index` on.
     pub(crate) fn applied_from(&self, index: LogIndex) -> impl Iterator<Item = &Entry> {
         self.applied.iter_from(index)
+    }
+
+    /// Returns an index up to which the [applied entries](Self::applied_from) of two copies are known to be equal.
+    pub(crate) fn common_applied(&self, other: &Self) -> LogIndex {
+        self.applied.common_end(&other.applied)
     }
 
     /// Returns the last entry that any server has committed.

@@ -30,6 +30,10 @@ impl States {
         self.hashes.copy_bytes() + self.replayed.copy_bytes()
     }
 
+    pub(super) const fn reference(&self) -> &Kv {
+        &self.replayed
+    }
+
     /// Applies `entry` to the reference state machine if it is the next one.
     pub(super) fn replay(&mut self, entry: &Entry) {
         if entry.id.index.0 != self.hashes.len() as u64 + 1 {

@@ -172,6 +172,14 @@ impl<T: Clone> ByIndex<T> {
         }
     }
 
+    /// Returns the last index of the last chunk that two copies share, or 0. If no value was ever replaced, the copies are
+    /// equal up to there.
+    pub(crate) fn common_end(&self, other: &Self) -> LogIndex {
+        let mut chunks = self.dense.full.iter().zip(other.dense.full.iter());
+        let last = chunks.rposition(|(own, others)| Arc::ptr_eq(own, others));
+        last.map_or(LogIndex::ZERO, |last| LogIndex(self.start.0 + ((last + 1) * CHUNK) as u64))
+    }
+
     pub(crate) fn copy_bytes(&self) -> usize {
         self.dense.copy_bytes() + self.ahead.len() * (size_of::<T>() + size_of::<LogIndex>())
     }

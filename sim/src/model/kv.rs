@@ -1,14 +1,15 @@
 //! The replicated state machine: a key-value store.
 
-use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::num::NonZeroU32;
 
 use bytes::Bytes;
 use raftarium_core::sessions::{Envelope, Request, Sequence, SessionId, SessionLimits, Sessions, Verdict};
 use raftarium_core::{Entry, EntryId, Mistakes, Payload};
-use serde::{Deserialize, Serialize};
+use serde::ser::SerializeMap;
+use serde::{Deserialize, Serialize, Serializer};
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
 use crate::model::encode;
@@ -17,11 +18,18 @@ use crate::model::key::{KeyOp, KeyOutput};
 use crate::model::log_command::LogCommand;
 use crate::model::op::Op;
 use crate::model::request::Answer;
+use crate::model::shared_map::SharedMap;
+
+/// The value of each key.
+pub(crate) type Pairs = SharedMap<Arc<str>>;
+
+/// The approximate size of a key with its value, in bytes.
+pub(crate) const PAIR_BYTES: usize = 4 * TEXT;
 
 /// The state of a server's state machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Default, Serialize)]
 pub struct Kv {
-    values: BTreeMap<String, String>,
+    values: Pairs,
     sessions: Sessions<Remembered>,
     /// The sum of the hashes of all pairs. It makes large states cheap to compare after every event.
     #[serde(skip)]
@@ -32,8 +40,17 @@ pub struct Kv {
 #[derive(Deserialize)]
 #[serde(rename = "Kv")]
 struct Stored {
-    values: BTreeMap<String, String>,
+    /// Postcard writes a map like a list of pairs.
+    values: Vec<(String, String)>,
     sessions: Sessions<Remembered>,
+}
+
+impl Serialize for Pairs {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut map = serializer.serialize_map(Some(self.len()))?;
+        self.iter().try_for_each(|(key, value)| map.serialize_entry(key, &**value))?;
+        map.end()
+    }
 }
 
 /// The stored answer to a session's command, with the entry that was applied.
@@ -86,7 +103,7 @@ impl Kv {
     /// Returns an empty state with space for `sessions_max` sessions.
     pub(crate) fn new(sessions_max: NonZeroU32) -> Self {
         let limits = SessionLimits { sessions_max, ..SessionLimits::default() };
-        Self { values: BTreeMap::new(), sessions: Sessions::new(limits), sum: 0 }
+        Self { values: Pairs::default(), sessions: Sessions::new(limits), sum: 0 }
     }
 
     pub(crate) fn apply(&mut self, entry: &Entry) -> Effect {
@@ -114,12 +131,12 @@ impl Kv {
                 let mut repeat = None;
                 if let Some(known) = known {
                     let (key, _) = KeyOp::of(&op);
-                    let before = values.get(key).cloned();
+                    let before = copy_of(values, key);
                     repeat = Some(Repeat { entry, known, key: key.to_string(), before, after: None });
                 }
                 let result = apply(values, sum, &op);
                 if let Some(repeat) = &mut repeat {
-                    repeat.after = values.get(repeat.key.as_str()).cloned();
+                    repeat.after = copy_of(values, &repeat.key);
                 }
 
                 let remembered = unanswered.answer(Remembered { entry, output: result });
@@ -141,12 +158,21 @@ impl Kv {
 
     /// Returns the value of a key.
     pub(crate) fn read(&self, key: &str) -> KeyOutput {
-        KeyOutput::Value(self.values.get(key).cloned())
+        KeyOutput::Value(copy_of(&self.values, key))
     }
 
     /// Returns the value of a key, without a copy.
     pub(crate) fn value(&self, key: &str) -> Option<&str> {
-        self.values.get(key).map(String::as_str)
+        self.values.get(key).map(|value| &**value)
+    }
+
+    pub(crate) const fn pairs(&self) -> &Pairs {
+        &self.values
+    }
+
+    /// Shares the memory of the pairs that `other` also has. Returns the approximate size of the other pairs in bytes.
+    pub(crate) fn share_with(&mut self, other: &Self) -> usize {
+        self.values.share_with(&other.values) * PAIR_BYTES
     }
 
     /// Returns a hash of the keys and values, which ignores the sessions.
@@ -154,10 +180,10 @@ impl Kv {
         self.sum
     }
 
-    /// Returns the approximate size of a copy in bytes.
+    /// Returns the approximate size of a copy in bytes, without the pairs, which it shares.
     pub(crate) fn copy_bytes(&self) -> usize {
         let answers = self.sessions.answers() * (size_of::<Remembered>() + 2 * TEXT);
-        self.values.len() * 4 * TEXT + self.sessions.iter().count() * 4 * TEXT + answers
+        self.sessions.iter().count() * 4 * TEXT + answers
     }
 
     /// Serializes the whole state.
@@ -167,7 +193,11 @@ impl Kv {
 
     /// Restores the state from the bytes of [`Self::snapshot`].
     pub(crate) fn from_snapshot(bytes: &[u8]) -> Option<Self> {
-        let Stored { values, sessions } = postcard::from_bytes(bytes).ok()?;
+        let Stored { values: stored, sessions } = postcard::from_bytes(bytes).ok()?;
+        let mut values = Pairs::default();
+        for (key, value) in &stored {
+            *values.entry(key) = value.as_str().into();
+        }
         let sum = values.iter().map(|(key, value)| pair(key, value)).fold(0, u64::wrapping_add);
         Some(Self { values, sessions, sum })
     }
@@ -180,7 +210,7 @@ impl Kv {
 
     /// Iterates over all keys and their values, in key order.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.values.iter().map(|(key, value)| (key.as_str(), value.as_str()))
+        self.values.iter().map(|(key, value)| (key, &**value))
     }
 
     /// Iterates over the open sessions, oldest first.
@@ -195,14 +225,24 @@ impl Remembered {
     }
 }
 
-fn apply(values: &mut BTreeMap<String, String>, sum: &mut u64, op: &Op) -> KeyOutput {
+fn copy_of(values: &Pairs, key: &str) -> Option<String> {
+    values.get(key).map(|value| String::from(&**value))
+}
+
+fn apply(values: &mut Pairs, sum: &mut u64, op: &Op) -> KeyOutput {
     let (key, op) = KeyOp::of(op);
-    let mut value = values.remove(key);
-    *sum = sum.wrapping_sub(value.as_ref().map_or(0, |value| pair(key, value)));
+    let before = values.get(key).map(|value| &**value);
+    let mut value = before.map(String::from);
     let output = op.apply(&mut value);
-    if let Some(value) = value {
-        *sum = sum.wrapping_add(pair(key, &value));
-        values.insert(key.to_string(), value);
+
+    // A change would copy the shared nodes above the key, so a read must leave the map alone.
+    if value.as_deref() != before {
+        let hash = |value: Option<&str>| value.map_or(0, |value| pair(key, value));
+        *sum = sum.wrapping_sub(hash(before)).wrapping_add(hash(value.as_deref()));
+        match value {
+            Some(value) => *values.entry(key) = value.as_str().into(),
+            None => values.remove(key),
+        }
     }
     output
 }

@@ -31,5 +31,6 @@ pub(crate) mod run;
 pub(crate) mod run_check;
 pub(crate) mod setup;
 pub(crate) mod setup_file;
+pub(crate) mod shared_map;
 pub(crate) mod text;
 pub(crate) mod trace;

@@ -1,6 +1,7 @@
 //! Branches: a command in the past creates another future, and both futures remain.
 
 use alloc::string::String;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -399,7 +400,7 @@ impl Timeline {
             return Ok(());
         }
         let at = self.now().min(end);
-        self.tree.switch(to, &mut self.commands, &mut self.trace);
+        self.tree.switch(to, Arc::make_mut(&mut self.commands), &mut self.trace);
         self.restore(|kept| kept.world.now() <= at);
         self.seek(at);
         self.tree.drop_tails(self.budget.tails());

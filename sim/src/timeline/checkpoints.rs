@@ -9,11 +9,9 @@ use crate::world::packed::{PackedWorld, Weight};
 
 /// The minimum number of steps between two checkpoints.
 const INTERVAL: u64 = 256;
-/// In a large world, the interval has one step for this number of bytes in a checkpoint. Copying therefore takes at
+/// In a large world, the interval has one step for this number of bytes that a checkpoint copies. Copying therefore takes at
 /// most a fixed share of the time, however large the world grows.
 const BYTES_PER_STEP: usize = 512;
-/// The interval also has one step for this number of log entries that a checkpoint omits.
-const ENTRIES_PER_STEP: usize = 64;
 /// The weight of an even distribution over the whole run, compared with short gaps near the current moment.
 const EVENNESS: u64 = 8;
 /// The number 1 in the fixed-point fractions below.
@@ -47,13 +45,12 @@ impl Checkpoint {
     }
 }
 
-fn interval(Weight { bytes, entries }: Weight) -> u64 {
-    INTERVAL.max((bytes / BYTES_PER_STEP + entries / ENTRIES_PER_STEP) as u64)
+fn interval(weight: Weight) -> u64 {
+    INTERVAL.max((weight.copied / BYTES_PER_STEP) as u64)
 }
 
 impl Checkpoints {
-    pub(super) fn new(branch: BranchId, world: World) -> Self {
-        let (world, weight) = PackedWorld::whole(world);
+    pub(super) fn new(branch: BranchId, world: PackedWorld, weight: Weight) -> Self {
         Self { kept: vec![Checkpoint { branch, world, carried_out: 0, weight }], bytes: weight.bytes, due: INTERVAL }
     }
 

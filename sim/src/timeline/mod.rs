@@ -28,8 +28,9 @@
 //!   explanations refer to.
 //!
 //! Copies of a world share all data that only grows, such as the clients' requests, the applied entries of the logs and
-//! the history of the checks. A checkpoint therefore takes little more than the state machines and the packets. Many
-//! different keys make checkpoints larger, so the timeline keeps fewer of them. [`Timeline::memory`] returns the current
+//! the history of the checks. They also share the data of the state machines, and a step back reuses the logs of the
+//! current world. Its time therefore hardly depends on the number of entries or keys. The budget counts each key once for each
+//! checkpoint, so the timeline keeps fewer checkpoints of a cluster with many keys. [`Timeline::memory`] returns the current
 //! numbers.
 
 mod branch;
@@ -44,6 +45,7 @@ mod search;
 mod tests;
 mod window;
 
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::time::Duration;
 
@@ -59,6 +61,7 @@ use crate::model::setup::{Setup, SetupError};
 use crate::model::trace::{Record, RecordId, TraceHash};
 use crate::world::World;
 use crate::world::driver::check;
+use crate::world::packed::PackedWorld;
 use crate::world::view::View;
 pub use branch::{BRANCH_NAME_MAX, BranchError, BranchId, BranchInfo};
 use branch::{Fork, Tree};
@@ -120,8 +123,8 @@ pub struct Memory {
 pub struct Timeline {
     world: World,
     /// The commands of the active branch, ordered by time. Commands for the same moment keep the order in which they
-    /// were given.
-    commands: Vec<Timed>,
+    /// were given. Copies of the timeline share the list.
+    commands: Arc<Vec<Timed>>,
     /// The number of commands that the world has carried out.
     carried_out: usize,
     /// The records from before the first step.
@@ -150,9 +153,10 @@ impl Timeline {
         let (beginning, records) = (first.take_records(), world.take_records());
         let mut tree = Tree::new(world.record_count());
         records.iter().filter_map(|record| Landmark::of(record, &[])).for_each(|landmark| tree.add_landmark(landmark));
-        let checkpoints = Checkpoints::new(tree.active_id(), first);
+        let (first, weight) = PackedWorld::whole(first);
+        let checkpoints = Checkpoints::new(tree.active_id(), first, weight);
         let trace = Window::new(0, records);
-        let (commands, budget) = (Vec::new(), Budget(BUDGET));
+        let (commands, budget) = (Arc::default(), Budget(BUDGET));
         Self { world, commands, carried_out: 0, beginning, trace, tree, checkpoints, budget }
     }
 
@@ -291,7 +295,7 @@ impl Timeline {
     /// Returns the active branch as data. [`Self::run_of`] does the same for other branches.
     #[must_use]
     pub fn run(&self) -> Run {
-        Run { setup: self.setup().clone(), commands: self.commands.clone() }
+        Run { setup: self.setup().clone(), commands: self.commands.to_vec() }
     }
 
     /// Returns the hash of the trace up to the current moment.
@@ -403,7 +407,7 @@ impl Timeline {
         self.branch_off(at, now);
         let first = first.max(self.carried_out);
         let later = self.commands.partition_point(|timed| timed.at <= end).max(first);
-        self.commands.drain(first..later);
+        Arc::make_mut(&mut self.commands).drain(first..later);
     }
 
     /// Schedules a command for a later moment. If the events of that moment are already known, this creates a new
@@ -436,7 +440,7 @@ impl Timeline {
 
     fn insert(&mut self, at: Instant, command: Command) {
         let position = self.commands.partition_point(|timed| timed.at <= at);
-        self.commands.insert(position, Timed { at, command });
+        Arc::make_mut(&mut self.commands).insert(position, Timed { at, command });
     }
 
     /// Creates a new branch that starts at `at` and is known until `end`.
@@ -453,7 +457,8 @@ impl Timeline {
     fn restore(&mut self, wanted: impl Fn(&Checkpoint) -> bool) {
         let path = self.tree.path();
         let kept = self.checkpoints.latest(path, wanted);
-        (self.world, self.carried_out) = (kept.world.unpack(), kept.carried_out);
+        kept.world.unpack_over(&mut self.world);
+        self.carried_out = kept.carried_out;
         self.checkpoints.expect_next(path, self.world.steps());
     }
 

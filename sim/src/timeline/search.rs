@@ -12,6 +12,7 @@ use super::window::Window;
 use crate::model::run::RUN_END;
 use crate::model::trace::{Record, RecordId};
 use crate::world::World;
+use crate::world::packed::PackedWorld;
 
 /// The number of records before the current moment to recompute if none of them are kept.
 const AROUND: u64 = 1_000;
@@ -63,13 +64,15 @@ impl Timeline {
         let (records, count) = (self.records(), self.world.record_count());
         let latest = &records[records.len().saturating_sub(RECORDS)..];
         let tree = Tree::new(count);
+        let mut world = self.world.clone();
+        let (first, weight) = PackedWorld::of(&mut world, usize::MAX);
         Self {
-            world: self.world.clone(),
+            world,
             commands: self.commands.clone(),
             carried_out: self.carried_out,
             beginning: Vec::new(),
             trace: Window::new(count - latest.len() as u64, latest.to_vec()),
-            checkpoints: Checkpoints::new(tree.active_id(), self.world.clone()),
+            checkpoints: Checkpoints::new(tree.active_id(), first.expect("there is no limit"), weight),
             tree,
             budget: self.budget,
         }

@@ -1,8 +1,10 @@
 //! Tests that need private access.
 
 use alloc::string::ToString;
+use alloc::vec;
+use core::num::NonZeroU64;
 
-use raftarium_core::NodeId;
+use raftarium_core::{Mistake, Mistakes, NodeId};
 use raftarium_kit::{Part, test_in_two_parts};
 
 use super::*;
@@ -133,6 +135,69 @@ fn a_jump_forward_reaches_the_same_world_as_its_steps() {
         }
     }
 }
+
+/// Returns the world of a timeline's current step, played from the start without any checkpoint.
+fn played_straight(timeline: &Timeline) -> World {
+    let (mut world, mut carried_out) = (World::new(timeline.setup().clone()).expect("valid"), 0);
+    while world.steps() < timeline.world.steps() && world.step_with(&timeline.commands, &mut carried_out, RUN_END) {}
+    world.fresh_records().clear();
+    world.rest_until(timeline.now());
+    world
+}
+
+/// Plays 300 rounds in which each client writes. Servers fail on the way, and lose their disks.
+fn write_through_faults(timeline: &mut Timeline, dice: &mut Stream) {
+    for _ in 0..300 {
+        let server = NodeId(1 + dice.below(3));
+        let faults = match dice.below(60) {
+            0 => vec![Command::Crash { server }, Command::Restart { server }],
+            1 => vec![Command::Crash { server }, Command::Wipe { server }, Command::Restart { server }],
+            2 => vec![Command::Isolate { server }],
+            3..9 => vec![Command::HealAll],
+            _ => Vec::new(),
+        };
+        let writes = (1..=timeline.setup().clients).map(|client| {
+            let key = dice.below(40).to_string();
+            let op = if dice.below(5) == 0 { Op::Delete { key } } else { Op::Increment { key, by: 1 } };
+            Command::Request { client: ClientId(client), server: None, op }
+        });
+        for command in Vec::from_iter(faults.into_iter().chain(writes)) {
+            let _ = timeline.dispatch(command);
+        }
+        timeline.advance(Duration::from_millis(40));
+    }
+}
+
+/// A jump takes over the logs of the world that it leaves. In another branch, these logs have other entries with the same
+/// indexes and terms.
+fn jumps_between_branches_of_faulty_runs_reach_the_worlds_of_a_replay(part: Part) {
+    let (mut longest, mut broken) = (0, 0);
+    for seed in part.seeds(0..16, 4) {
+        let mut setup = Setup { seed, servers: 3, clients_follow_leader: true, ..Setup::default() };
+        setup.raft.snapshot_after_entries = NonZeroU64::new(200).filter(|_| seed % 2 == 1);
+        if seed % 4 >= 2 {
+            setup.raft.mistakes = Mistakes::from(Mistake::CommitWithoutMajority).with(Mistake::SkipPreviousEntry);
+        }
+        let mut timeline = Timeline::new(setup).expect("the setup is valid");
+        let mut dice = Stream::new(seed, Concern::Chaos, [0, 0]);
+        for fork in [0, 7, 4] {
+            timeline.seek(Instant::from_millis(1_000 * fork));
+            write_through_faults(&mut timeline, &mut dice);
+            longest = timeline.world.servers().iter().map(|server| server.entries().len()).fold(longest, Ord::max);
+            broken += timeline.world.violations().len();
+        }
+
+        let branches = timeline.branches();
+        for round in 0..9 {
+            timeline.switch(branches[round % 3].id).expect("it exists");
+            assert!(timeline.world == played_straight(&timeline), "seed {seed}, switch {round}");
+            timeline.seek(Instant::from_micros(timeline.end().as_micros() / 10 * (5 + dice.below(6))));
+            assert!(timeline.world == played_straight(&timeline), "seed {seed}, jump {round}");
+        }
+    }
+    assert!(longest > 256 && broken > 0, "{longest} entries, {broken} violations");
+}
+test_in_two_parts!(jumps_between_branches_of_faulty_runs_reach_the_worlds_of_a_replay);
 
 #[test]
 fn the_landmarks_of_each_branch_are_those_of_its_trace_until_they_are_dropped() {

@@ -23,6 +23,7 @@ pub(crate) mod recorded;
 pub(crate) mod script;
 pub(crate) mod server;
 pub(crate) mod skip;
+pub(crate) mod state_diffs;
 mod status;
 pub(crate) mod stream;
 pub(crate) mod view;
@@ -287,7 +288,7 @@ impl World {
         (1..=self.setup.clients).map(ClientId).filter(|&client| !self.clients.is_busy(client))
     }
 
-    /// Returns the approximate number of bytes that a copy does not share with the original.
+    /// Returns the approximate number of bytes that a copy does not share with the original. The maps of keys are shared.
     pub(crate) fn copy_bytes(&self) -> usize {
         let environment = self.environment.queue.copy_bytes() + self.environment.network.copy_bytes();
         let servers: usize = self.servers.iter().map(|server| server.copy_bytes()).sum();

@@ -16,7 +16,7 @@ impl World {
     pub(crate) fn status(&self) -> ClusterStatus {
         let open = |node: &Node| node.log().last().index.0.saturating_sub(node.hard_state().commit.0);
         let open = self.servers().iter().filter_map(Server::node).map(open).max();
-        self.view_of_last(open.and_then(|open| usize::try_from(open.max(1)).ok()).unwrap_or(usize::MAX)).status()
+        self.view_without_data(open.and_then(|open| usize::try_from(open.max(1)).ok()).unwrap_or(usize::MAX)).status()
     }
 }
 

@@ -286,6 +286,13 @@ impl World {
         self.view_with(self.servers().iter().map(|server| self.server_view(server, count)).collect(), count)
     }
 
+    /// Works like [`Self::view_of_last`], but leaves the state machines empty, so its time doesn't depend on the number of keys.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn view_without_data(&self, count: usize) -> View {
+        self.view_with(self.servers().iter().map(|server| self.server_without_state(server, count)).collect(), count)
+    }
+
     /// Returns the state of the world without the parts that grow with the run. It has no state machines and only the last
     /// request, and each log begins with its last committed entry.
     pub(crate) fn outline(&self) -> View {

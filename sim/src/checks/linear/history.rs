@@ -137,6 +137,11 @@ impl ClientHistory {
         }
     }
 
+    /// Estimates the size of the map of all keys in bytes. A copy shares it.
+    pub(crate) const fn key_bytes(&self) -> usize {
+        self.log.key_bytes()
+    }
+
     /// Estimates the size of a copy in bytes.
     pub(crate) fn copy_bytes(&self) -> usize {
         let keys = self.keys.values().map(|watch| watch.check.copy_bytes() + watch.window.copy_bytes());

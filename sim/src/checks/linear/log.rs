@@ -5,7 +5,6 @@
 //! log gives the same answers. Second, no answer names an earlier entry than one that was acknowledged before the call
 //! (Herlihy and Wing, 1990; dissertation §6.3 and §6.4).
 
-use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -17,6 +16,7 @@ use super::anomaly::{Anomaly, numbered};
 use crate::model::footprint::TEXT;
 use crate::model::key::{KeyOp, KeyOutput};
 use crate::model::request::RequestId;
+use crate::model::shared_map::SharedMap;
 
 /// The number of recent entries that answers can be compared with.
 const ENTRIES_MAX: usize = 1_024;
@@ -34,7 +34,9 @@ pub struct LogCheck {
     gap: bool,
     entries: Sorted<LogIndex, Arc<Replayed>>,
     /// The recent values of each key. The keys have no limit, and arrive in any order.
-    values: BTreeMap<String, Arc<Vec<Version>>>,
+    values: SharedMap<Arc<Vec<Version>>>,
+    /// The number of versions that are not the latest of their key.
+    older_versions: usize,
     requests: Sorted<RequestId, Arc<Asked>>,
 }
 
@@ -60,13 +62,16 @@ struct Asked {
 }
 
 impl LogCheck {
-    /// Estimates the size of a copy in bytes.
+    /// Estimates the size of a copy in bytes, without the keys and their latest values, which it shares.
     pub(super) fn copy_bytes(&self) -> usize {
-        let versions: usize = self.values.values().map(|versions| versions.len()).sum();
         self.entries.len() * (size_of::<Replayed>() + 2 * TEXT)
             + self.requests.len() * (size_of::<Asked>() + 2 * TEXT)
-            + self.values.len() * 2 * TEXT
-            + versions * (size_of::<Version>() + TEXT)
+            + self.older_versions * (size_of::<Version>() + TEXT)
+    }
+
+    /// Estimates the size of the keys and their latest values in bytes.
+    pub(super) const fn key_bytes(&self) -> usize {
+        self.values.len() * (size_of::<Version>() + 3 * TEXT)
     }
 
     /// Records a client's request.
@@ -97,18 +102,17 @@ impl LogCheck {
     }
 
     fn replay(&mut self, index: LogIndex, key: &str, op: &KeyOp) -> KeyOutput {
-        if !self.values.contains_key(key) {
-            self.values.insert(key.to_string(), Arc::default());
-        }
-        let versions = self.values.get_mut(key).expect("it was put there just now");
+        let versions = self.values.entry(key);
         let mut value = versions.last().and_then(|(_, value)| value.as_deref().map(String::from));
         let before = value.clone();
         let output = op.apply(&mut value);
         if value != before {
             let versions = Arc::make_mut(versions);
+            self.older_versions += usize::from(!versions.is_empty());
             versions.push((index, value.map(Arc::from)));
             if versions.len() > ENTRIES_MAX {
                 versions.drain(..ENTRIES_MAX / 2);
+                self.older_versions -= ENTRIES_MAX / 2;
             }
         }
         output

@@ -4,7 +4,9 @@ use alloc::vec::Vec;
 
 use bytes::Bytes;
 use raftarium_core::sorted::SortedSet;
-use raftarium_core::{DurableState, Entry, EntryId, HardState, Installed, LogIndex, Membership, Payload, Persist};
+use raftarium_core::{
+    DurableState, Entry, EntryId, HardState, Installed, LogIndex, Membership, Payload, Persist, Unchanged,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::model::disk::Corruption;
@@ -47,6 +49,8 @@ pub(crate) struct Image {
     pub(crate) snapshot: Option<Bytes>,
     /// The indexes at which the log has had a membership. They save a search of the whole log.
     memberships: SortedSet<LogIndex>,
+    /// Each change to existing entries must lower this number, because [packing](crate::world::packed) relies on it.
+    pub(super) unchanged: Unchanged,
 }
 
 /// The size of a record's header in bytes: the length and the checksum.
@@ -186,7 +190,7 @@ impl Image {
     pub(super) fn new(durable: DurableState) -> Self {
         let mut memberships = SortedSet::new();
         memberships.extend(membership_indexes(&durable.entries));
-        Self { durable, snapshot: None, memberships }
+        Self { durable, snapshot: None, memberships, unchanged: Unchanged(0) }
     }
 
     /// Returns the last membership in the log, or the one from before the log.
@@ -213,6 +217,10 @@ impl Image {
         if let Some(installed) = installed {
             self.snapshot = Some(installed.data.clone());
         }
+
+        // New entries replace the end of the log, and a snapshot removes its start.
+        let kept = if installed.is_some() { 0 } else { self.durable.entries.len() - record.entries.len() };
+        self.unchanged.0 = self.unchanged.0.min(kept);
     }
 }
 

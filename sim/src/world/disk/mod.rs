@@ -8,7 +8,7 @@ use core::time::Duration;
 
 use bytes::Bytes;
 use raftarium_core::{
-    DurableState, Entry, HardState, Instant, LogIndex, Membership, NodeId, PersistId, Persistent, Term,
+    DurableState, Entry, HardState, Instant, LogIndex, Membership, NodeId, PersistId, Persistent, Term, Unchanged,
 };
 
 use crate::model::disk::{Corruption, DiskSettings};
@@ -235,6 +235,7 @@ impl Disk {
             Persistent::Vote => hard_state.vote = None,
             Persistent::Log => {
                 entries.clear();
+                self.image.unchanged = Unchanged(0);
                 hard_state.commit = base.index;
             }
         }
@@ -353,8 +354,8 @@ impl Disk {
     }
 
     /// Returns the entries for [packing](crate::world::packed).
-    pub(super) const fn entries_mut(&mut self) -> &mut Vec<Entry> {
-        &mut self.image.durable.entries
+    pub(super) const fn entries_mut(&mut self) -> (&mut Vec<Entry>, &mut Unchanged) {
+        (&mut self.image.durable.entries, &mut self.image.unchanged)
     }
 
     /// Returns the last membership in the log, or the one from before the log.

@@ -16,7 +16,7 @@ use core::time::Duration;
 
 use raftarium_core::{
     Boot, Config, Entry, Instant, LogIndex, Membership, Message, Mistake, Node, NodeId, PersistId, Persistent,
-    Progress, ProgressState, ReadMode,
+    Progress, ProgressState, ReadMode, Unchanged,
 };
 
 use crate::checks::{Checks, DiskLook};
@@ -187,7 +187,7 @@ impl Server {
     }
 
     /// Returns the entries on the disk and those in memory, for [packing](crate::world::packed).
-    pub(super) fn logs_mut(&mut self) -> impl Iterator<Item = &mut Vec<Entry>> {
+    pub(super) fn logs_mut(&mut self) -> impl Iterator<Item = (&mut Vec<Entry>, &mut Unchanged)> {
         let in_memory = match &mut self.process {
             Process::Up(running) => Some(running.node.entries_mut()),
             Process::Down => None,
