@@ -105,6 +105,7 @@ test("the package contains exactly the necessary files", () => {
     "shell/proxy.js",
     "shell/short.js",
     "shell/start.js",
+    "shell/states.js",
     "shell/summary.js",
     "shell/unpack.js",
     "shell/views.js",

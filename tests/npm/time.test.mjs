@@ -229,6 +229,39 @@ test("a view is plain JSON, and a copy", () => {
   assert.deepEqual({ ...sim.view(), now: 1_000 }.servers.length, before.servers.length);
 });
 
+test("a view keeps the data of its moment, however late it is read", () => {
+  const sim = new Simulation({ seed: 42, servers: 3 });
+  sim.advance(1_000);
+  const follower = (sim.leader % 3) + 1;
+
+  // A state with more than 100 keys is created when it is read. The follower lags behind, and is then down.
+  const [model, moments] = [new Map(), []];
+  for (let number = 0; number < 400; number += 1) {
+    const key = ["__proto__", "\uffff", "😀"][number] ?? `k${(number * 7) % 150}`;
+    const isRemoval = number % 9 === 8;
+    sim.dispatch(isRemoval ? { type: "request", client: 1, op: { type: "delete", key } } : put(key, `${number}`));
+    sim.advance(150);
+    if (isRemoval) model.delete(key);
+    else model.set(key, `${number}`);
+
+    if (number === 200) sim.isolate(follower);
+    if (number === 300) sim.crash(follower);
+    const pairs = [...model].sort(([a], [b]) => Buffer.compare(Buffer.from(a), Buffer.from(b)));
+    const states = [1, 2, 3].map((id) => (id !== follower || number <= 200 ? pairs : number < 300 ? moments[200].states[id - 1] : []));
+    moments.push({ view: sim.view({ last: 1 }), states });
+  }
+  for (const { view, states } of [moments[250], moments[20], moments[399]]) {
+    sim.seek(view.now);
+    moments.push({ view: sim.view(), states });
+  }
+  sim.free();
+
+  for (const { view, states } of moments.toReversed()) {
+    assert.deepEqual(structuredClone(view).servers.map((server) => Object.entries(server.state)), states);
+    assert.deepEqual(JSON.parse(JSON.stringify(view)), view);
+  }
+});
+
 test("keys can have the names of JavaScript's own properties", () => {
   const sim = new Simulation({ seed: 42 });
   sim.advance(1_000);

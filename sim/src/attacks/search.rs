@@ -235,7 +235,7 @@ fn changes(what: &Move, view: &View) -> bool {
 pub(super) fn begin(run: Run, begins: Instant) -> Result<World, LevelError> {
     let mut driver = Driver::new(run).map_err(|error| LevelError { reason: error.to_string() })?;
     driver.run_until(begins, |_| {});
-    let (world, servers) = (driver.world(), driver.world().view_of_last(0).servers.len());
+    let (world, servers) = (driver.world(), driver.world().view_without_data(0).servers.len());
     if servers > SEARCH_SERVERS_MAX {
         return Err(LevelError {
             reason: format!("the level has {servers} servers, but a search can handle at most {SEARCH_SERVERS_MAX}"),

@@ -1,7 +1,10 @@
 // @ts-check
 // A condition of `runUntil` asks for a view after every event. These views share the entries and requests that can't change.
 
+import { addStates, followStates } from "./states.js";
+
 /** @import { Simulation, View, ViewOptions } from "../index.js" */
+/** @import { Diff } from "./states.js" */
 
 /** The last view of each simulation that is in `runUntil`. @type {WeakMap<Simulation, View | null>} */
 const latest = new WeakMap();
@@ -18,16 +21,25 @@ export function sharingViews(sim, run) {
   }
 }
 
-/** Returns the method `view`. @param {Simulation["view"]} view */
-export function viewing(view) {
+/** Returns the method `view`. @param {(options?: ViewOptions) => [View, Diff[]]} parts The method from Rust. */
+export function viewing(parts) {
+  /** @param {Simulation} sim @param {ViewOptions} [options] */
+  function read(sim, options) {
+    const [view, diffs] = parts.call(sim, options);
+    return { view, versions: followStates(sim, diffs) };
+  }
+
   /** @this {Simulation} @param {ViewOptions} [options] */
   return function (options) {
-    const before = latest.get(this);
-    if (options !== undefined || before === undefined) return view.call(this, options);
-    const now = (before && joined(before, view.call(this, { last: unsettled(before) + GROWTH }))) ?? view.call(this);
+    const before = options === undefined ? latest.get(this) : undefined;
+    const { view, versions } = read(this, before ? { last: unsettled(before) + GROWTH } : options);
+    if (before === undefined) return addStates(view, versions);
+
+    const now = before ? (joined(before, view) ?? read(this).view) : view;
     latest.set(this, now);
     // The caller may sort or shorten its lists.
-    return { ...now, requests: [...now.requests], servers: now.servers.map((server) => ({ ...server, log: [...server.log] })) };
+    const servers = now.servers.map((server) => ({ ...server, log: [...server.log] }));
+    return addStates({ ...now, requests: [...now.requests], servers }, versions);
   };
 }
 

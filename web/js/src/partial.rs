@@ -29,7 +29,7 @@ pub(crate) fn commands(given: &Value, timeline: &Timeline, at: Instant) -> Resul
     let bare = overlay(given.clone(), &[("settings".into(), Value::Map(Vec::new()))]);
     let mut command: Command = read(&bare, ErrorCode::MalformedCommand)?;
     let (world, setup) = (timeline.world(), timeline.setup());
-    let view = world.view_of_last(0);
+    let view = world.view_without_data(0);
     // The commands that come before this one, latest first.
     let scheduled = || {
         let later = timeline.commands().iter().rev().take_while(|timed| timed.at >= world.earliest_command());

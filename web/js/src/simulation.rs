@@ -34,6 +34,8 @@ pub struct Simulation {
     /// The link or the data from which the simulation was created.
     stored: Option<Box<sim::Stored>>,
     comparison: OnceCell<sim::Comparison>,
+    /// The data of the servers that `shell/states.js` has.
+    states: sim::StateDiffs,
     /// `None` until somebody asks for the story.
     pub(crate) narrator: Option<Box<Narrator>>,
     /// The times of the steps of the scenario.
@@ -344,12 +346,12 @@ impl Simulation {
     /// Returns the state of the cluster at the current time, as plain data. The result is a copy and never changes.
     ///
     /// Logs and requests grow with the run. Pass `{ last: 20 }` to get only the last 20 entries of each log, and the last
-    /// 20 requests.
+    /// 20 requests. A server's `state` always has all keys. If there are more than 100, it is created when you first read it.
     ///
     /// @throws {RaftariumError} `malformed-options` or `out-of-range`.
     #[wasm_bindgen(unchecked_return_type = "View")]
     pub fn view(
-        &self,
+        &mut self,
         #[wasm_bindgen(unchecked_optional_param_type = "ViewOptions")] options: &JsValue,
     ) -> Result<JsValue, Failure> {
         let last = if options.is_undefined() {
@@ -359,7 +361,11 @@ impl Simulation {
         };
         let last = last.and_then(|last| usize::try_from(last).ok()).unwrap_or(usize::MAX);
         self.reproduction.watch();
-        Ok(to_js(&self.timeline.world().view_of_last(last)))
+
+        // `shell/views.js` makes a `View` of both parts.
+        let world = self.timeline.world();
+        let (view, diffs) = (world.view_without_data(last), self.states.follow(world));
+        Ok(js_sys::Array::of2(&to_js(&view), &to_js(&diffs)).into())
     }
 
     /// Returns the events up to `now`, starting with the event whose ID is `cursor`. Without a cursor, it starts with
@@ -536,6 +542,7 @@ impl Simulation {
             outcome: None,
             stored: None,
             comparison: OnceCell::new(),
+            states: sim::StateDiffs::default(),
             narrator: None,
             steps: Vec::new(),
         }

@@ -79,7 +79,7 @@ impl Simulation {
     #[wasm_bindgen(js_name = _allowElections, skip_typescript)]
     pub fn allow_elections(&mut self) -> Result<(), Failure> {
         let Settings { election_timeout_min, election_timeout_max, heartbeat_interval, .. } = Settings::default();
-        for server in self.timeline.world().view_of_last(0).servers {
+        for server in self.timeline.world().view_without_data(0).servers {
             let own = self.timeline.world().settings(server.id).filter(|own| own.election_timeout_min >= NEVER);
             let Some(own) = own.cloned() else { continue };
 

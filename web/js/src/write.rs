@@ -1,8 +1,9 @@
 //! Writes data for JavaScript.
 
 use core::fmt::{self, Write};
+use std::sync::Arc;
 
-use raftarium_sim::{PairView, QueueStatus};
+use raftarium_sim::{PairView, QueueStatus, StateDiff};
 
 /// Data that JavaScript receives. An object writes its `fields`, and other data implements `write`.
 pub trait ToJs {
@@ -135,6 +136,20 @@ impl ToJs for QueueStatus {
             Self::Sent(id) => to.field("id", id),
             Self::Dropped(at) => to.field("droppedAt", at),
         }
+    }
+}
+
+impl ToJs for StateDiff {
+    fn fields(&self, to: &mut Json) {
+        to.field("base", &self.base);
+        to.field("changes", &self.changes);
+        to.field("keys", &self.keys);
+    }
+}
+
+impl ToJs for (Arc<str>, Option<Arc<str>>) {
+    fn write(&self, to: &mut Json) {
+        [Some(&*self.0), self.1.as_deref()].write(to);
     }
 }
 

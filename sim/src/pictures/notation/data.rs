@@ -69,21 +69,25 @@ impl Data {
                 data.add(&change.key, value, is_fresh);
             }
         }
-        for (key, value) in kv.iter().filter(|(key, _)| is_data(key) && changes.iter().all(|change| change.key != *key))
+        let mut others = kv.iter().filter(|(key, _)| is_data(key) && changes.iter().all(|change| change.key != *key));
+        while data.pairs.len() < KEYS_MAX
+            && let Some((key, value)) = others.next()
         {
             data.add(key, Some(value), false);
         }
+
+        // Each frame needs the number of the remaining keys, and there can be too many to visit.
+        let maybe_fillers = kv.pairs().iter_from(FILLER_KEY).take_while(|(key, _)| key.starts_with(FILLER_KEY));
+        let fillers = maybe_fillers.filter(|(key, value)| is_filler(key, value)).count();
+        let unnamed = usize::from(!is_data(UNNAMED_KEY) && kv.value(UNNAMED_KEY).is_some());
+        let listed = data.pairs.iter().filter(|pair| pair.value.is_some()).count();
+        data.more = kv.pairs().len() - fillers - unnamed - listed;
         Some(data)
     }
 
     fn add(&mut self, key: &str, value: Option<&str>, is_fresh: bool) {
-        if value.is_some_and(|value| is_filler(key, value)) {
-            return;
-        }
-        if self.pairs.len() < KEYS_MAX {
+        if !value.is_some_and(|value| is_filler(key, value)) {
             self.pairs.push(Pair { key: key.into(), value: value.map(String::from), is_fresh });
-        } else {
-            self.more += 1;
         }
     }
 
@@ -144,8 +148,11 @@ impl Pair {
     }
 }
 
+/// The start of the key of each [filler](is_filler).
+const FILLER_KEY: &str = "entry ";
+
 /// Whether a pair comes from an entry that a setup describes by its term alone. Such an entry shows no command.
 #[must_use]
 pub fn is_filler(key: &str, value: &str) -> bool {
-    key.starts_with("entry ") && value.starts_with("term ")
+    key.starts_with(FILLER_KEY) && value.starts_with("term ")
 }

@@ -35,7 +35,7 @@ impl Narrator {
     /// Reads the run up to its current moment.
     #[must_use]
     pub fn new(timeline: &Timeline) -> Self {
-        let (view, mut story) = (timeline.world().view_of_last(RECENT), Story::default());
+        let (view, mut story) = (timeline.world().view_without_data(RECENT), Story::default());
         story.follow(timeline);
         let headline = Headline::new(&story, &view);
         Self {
@@ -50,11 +50,11 @@ impl Narrator {
         }
     }
 
-    /// Returns the headline of the current moment, and the view that it is about.
+    /// Returns the headline of the current moment, and the view that it is about. That view has empty state machines.
     pub fn follow(&mut self, timeline: &Timeline) -> (&Headline, &View) {
         let world = timeline.world();
         if (world.steps(), world.hash()) != (self.view.step, self.view.hash) {
-            self.view = world.view_of_last(RECENT);
+            self.view = world.view_without_data(RECENT);
             self.story.follow(timeline);
             self.headline.update(&self.story, &self.view);
         }

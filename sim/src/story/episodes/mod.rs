@@ -268,7 +268,7 @@ impl Story {
     /// command. This plays a copy of the followed moment of `timeline`.
     #[must_use]
     pub fn next_headline(&self, timeline: &Timeline, limit: Instant) -> Option<Instant> {
-        let headline = |story: &Self, timeline: &Timeline| story.headline(&timeline.world().view_of_last(1)).text;
+        let headline = |story: &Self, timeline: &Timeline| story.headline(&timeline.world().view_without_data(1)).text;
         let (mut story, mut future) = (self.clone(), timeline.without_past());
         let current = headline(&story, &future);
 

@@ -84,9 +84,9 @@ impl Servers {
         let is_whole = records.first().is_some_and(|first| first.id.0 == 0) && !now.is_recorded();
 
         let view = if !records.iter().any(|record| changes(&record.what)) {
-            now.view_of_last(0)
+            now.view_without_data(0)
         } else if is_whole && let Ok(world) = World::new(timeline.setup().clone()) {
-            world.view_of_last(0)
+            world.view_without_data(0)
         } else {
             return Vec::new();
         };
