@@ -245,7 +245,7 @@ mod tests {
             }
             let random = xxh3_64_with_seed(b"", round);
             let key = (random % 200).to_string();
-            if random % 3 == 0 {
+            if random.is_multiple_of(3) {
                 map.remove(&key);
                 plain.remove(&key);
             } else {

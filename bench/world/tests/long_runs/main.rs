@@ -6,8 +6,11 @@ use std::num::NonZeroU32;
 use std::time::Duration;
 
 use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::stage::Narrator;
 use raftarium_sim::why::{Asks, Question, Thing, why};
-use raftarium_sim::{BUDGET, BUDGET_MIN, ClientId, Command, Op, RecordId, RequestStatus, Retries, Setup, Timeline};
+use raftarium_sim::{
+    BUDGET, BUDGET_MIN, ClientId, Command, Op, RecordId, RequestStatus, Retries, Setup, StateDiffs, Timeline,
+};
 
 use work::work;
 
@@ -67,6 +70,25 @@ impl Writer {
         assert!(self.timeline.first_record() > RecordId(0), "the trace has exceeded its budget");
     }
 
+    /// Returns the work of the most expensive step back through the last events.
+    fn step_back_cost(&mut self) -> u64 {
+        let (end, hash) = (self.timeline.now(), self.timeline.hash());
+        let cost = (0..4).map(|_| work(|| self.timeline.step_back())).max();
+        self.timeline.seek(end);
+        assert_eq!(self.timeline.hash(), hash);
+        cost.expect("there were steps")
+    }
+
+    /// Writes until there is a new checkpoint, and a little further. Steps back then replay equally few events in all runs.
+    fn write_past_a_checkpoint(&mut self) {
+        let (before, limit) = (self.timeline.memory().copies_bytes, self.writes + 500);
+        while self.timeline.memory().copies_bytes == before {
+            assert!(self.writes < limit, "no checkpoint fits");
+            self.write();
+        }
+        self.write();
+    }
+
     fn leader_and_follower(&self) -> (NodeId, NodeId) {
         let leader = self.timeline.world().leader().expect("a leader");
         (leader, NodeId(leader.0 % u64::from(self.timeline.setup().servers) + 1))
@@ -80,7 +102,7 @@ fn servers(servers: u32) -> Setup {
 /// The run also exceeds the 256 watched keys, and the 1,024 entries and requests that answers are compared with.
 #[test]
 fn writes_cost_the_same_after_a_checkpoint_has_outgrown_the_budget() {
-    let budget = 3 * BUDGET_MIN;
+    let budget = BUDGET_MIN;
     let mut writer = Writer::new(servers(5), budget, usize::MAX);
     writer.write_at_flat_cost_until(2_000);
 
@@ -123,12 +145,52 @@ fn views_and_refused_commands_cost_the_same_in_a_long_run() {
         ];
         let timeline = &mut writer.timeline;
         let refusals = refused.map(|command| work(|| timeline.dispatch(command).expect_err("it is impossible")));
-        (work(|| timeline.world().view_of_last(6)), refusals)
+        (work(|| timeline.world().view_without_data(6)), refusals)
     };
 
     let ((short_view, short_refusals), (long_view, long_refusals)) = (costs(20), costs(1_000));
     assert!(long_view <= 2 * short_view, "{long_view} bytes after {short_view}");
     assert_eq!(long_refusals, short_refusals);
+}
+
+/// Writes on until `long`, and compares a step back with a step back at `short`, where the windows of the checks are full.
+fn steps_back_cost_the_same(mut writer: Writer, short: usize, long: usize) {
+    let [early, late] = [short, long].map(|writes| {
+        writer.write_until(writes);
+        writer.write_past_a_checkpoint();
+        writer.step_back_cost()
+    });
+    assert!(late <= early + early / 2, "{late} bytes after {early}");
+}
+
+#[test]
+fn a_step_back_costs_the_same_with_long_logs() {
+    steps_back_cost_the_same(Writer::new(servers(3), BUDGET, 1), 1_100, 4_400);
+}
+
+/// The budget has no room for a separate copy of all keys for each server.
+#[test]
+fn a_step_back_costs_the_same_with_many_keys() {
+    steps_back_cost_the_same(Writer::new(servers(7), 6 * BUDGET_MIN, usize::MAX), 1_100, 3_300);
+}
+
+/// The npm package makes `view({ last })` of a view without data and the diffs, and `story()` with a narrator.
+#[test]
+fn views_and_stories_cost_the_same_with_many_keys() {
+    let mut writer = Writer::new(servers(3), BUDGET, usize::MAX);
+    let (mut diffs, mut narrator) = (StateDiffs::default(), Narrator::new(&writer.timeline));
+    let mut look = |timeline: &Timeline| {
+        let view = work(|| (timeline.world().view_without_data(6), diffs.follow(timeline.world())));
+        [view, work(|| narrator.follow(timeline).1.step)]
+    };
+
+    let [early, late] = [300, 1_200].map(|writes| {
+        writer.write_until(writes);
+        look(&writer.timeline);
+        writer.write();
+        look(&writer.timeline)
+    });
+    assert!(late.iter().zip(early).all(|(late, early)| *late <= early + early / 2), "{late:?} bytes after {early:?}");
 }
 
 #[test]
