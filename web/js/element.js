@@ -28,7 +28,7 @@ const textOf = ({ whiteboard, scenario }) => whiteboard ?? scenario;
 const Base = globalThis.HTMLElement ?? class {};
 
 export class RaftCluster extends Base {
-  static observedAttributes = [...SOURCES, "speed", "theme", "controls", "paused", "beat", "show", "words"];
+  static observedAttributes = [...SOURCES, "speed", "theme", "controls", "paused", "beat", "show", "hide", "words"];
 
   #panel;
   #stage;
@@ -132,7 +132,7 @@ export class RaftCluster extends Base {
       this.#replace();
       return;
     }
-    this.#readOptions().then(() => /show|words|controls/.test(name) && this.#attempt(() => {}));
+    this.#readOptions().then(() => /show|hide|words|controls/.test(name) && this.#attempt(() => {}));
     if (name === "paused") this.playing = !isOn(this, name);
     if (name === "beat" && this.#player?.beats) this.#jump((player) => player.choose(after), "beat");
   }

@@ -2,6 +2,7 @@
 // Draws the control of a figure: buttons, a switch, a slider, or the voters of a candidate.
 
 import { make, set } from "./dom.js";
+import { english } from "./labels.js";
 
 /** @import { Figure, Position } from "./figure.js" */
 /** @import { Label } from "./labels.js" */
@@ -159,7 +160,7 @@ function createBallots(figure) {
       const ballot = ballots.find((one) => one.voter === voter);
       if (voter === candidate || now < (ballot?.at ?? figure.electedAt)) return [];
       const key = ballot ? (ballot.granted ? "ballot_yes" : "ballot_no") : "ballot_none";
-      return make("p", {}, make("b", {}, label(key, { server: `S${voter}` })), ballot?.reason ? ` ${ballot.reason}.` : "");
+      return make("p", {}, make("b", {}, label(key, { server: `S${voter}` })), ballot?.reason && label === english ? ` ${ballot.reason}.` : "");
     });
 
   return {

@@ -20,6 +20,13 @@ export { createControl } from "./control.js";
  * @property {Position[]} positions
  */
 
+/**
+ * Lets each beat include the steps without a caption that follow it, as the beats of the page do.
+ *
+ * @param {ReturnType<typeof toldSteps>} beats @param {number} end
+ */
+const lengthen = (beats, end) => beats.map((beat, place) => ({ ...beat, at: Math.max(beat.at, beats[place + 1]?.waits ?? end) }));
+
 export class Figure {
   /** The position of the control, also before it has played. */
   position = 0;
@@ -46,7 +53,7 @@ export class Figure {
     this.#text = text;
 
     const told = toldSteps(text, sim).filter(({ place }) => place <= step);
-    this.#shared = [...opening, ...told].map((beat) => ({ ...beat, at: Math.min(beat.at, at) }));
+    this.#shared = [...opening, ...lengthen(told, at)].map((beat) => ({ ...beat, at: Math.min(beat.at, at) }));
     if (this.#shared.length === 0) this.#shared.push({ ...caption(""), begins: 0 });
     this.#shared.at(-1).at = at;
     // The focus of this question is a tinted group. Its usual blue rings would look like picked voters.
@@ -89,10 +96,10 @@ export class Figure {
   /** Returns a player for the shared moves, at their start. */
   begin() {
     this.isDecided = false;
-    const { at } = this.control;
     // Without shared moves, the picture already shows the world of the position.
-    const sim = Simulation.fromScenario(at === 0 && this.hasPosition ? this.current.scenario : this.#text);
-    const player = new Player({ sim, beats: this.#shared, end: at, isContinuous: true });
+    const isOfPosition = this.control.at === 0 && this.hasPosition;
+    const { sim, beats } = isOfPosition ? this.#play() : { sim: Simulation.fromScenario(this.#text), beats: this.#shared };
+    const player = new Player({ sim, beats, end: beats.at(-1).at, isContinuous: true });
     player.rewind(0);
     return player;
   }
@@ -100,21 +107,31 @@ export class Figure {
   /** Returns a player for a position, at the decision. @param {number} position */
   decide(position) {
     [this.position, this.isDecided] = [position, true];
-    const { scenario, shared, voters } = this.current;
+    const { shared, voters } = this.current;
     const others = voters.filter((voter) => voter !== this.control.candidate);
     if (others.some((voter) => !this.picked.includes(voter))) this.picked = others;
 
-    const sim = Simulation.fromScenario(scenario);
-    const beats = this.#shared.map((beat) => (shared ? beat : { ...beat, begins: 0, at: 0 }));
+    const { sim, beats, own } = this.#play();
     if (voters.length > 0) {
       // The caption of the result must wait for the two steps of the election.
       [this.electedAt] = Reflect.get(sim, "_stepTimes").call(sim)[shared + 1];
       beats.push({ ...beats.at(-1), at: this.electedAt, reading: 0 });
     }
-    const own = toldSteps(scenario, sim).filter(({ place }) => place >= (shared && this.control.step + 1));
     const player = new Player({ sim, beats: [...beats, ...own], isContinuous: true });
     player.goTo(this.decision);
     return player;
+  }
+
+  /** Plays the current position, and returns its simulation, its `beats` up to the decision, and its `own` later beats. */
+  #play() {
+    const { scenario, shared } = this.current;
+    const sim = Simulation.fromScenario(scenario);
+    const told = toldSteps(scenario, sim).filter(({ place }) => place >= (shared && this.control.step + 1));
+
+    // In a position with its own world, the steps before the first caption only set the cluster up.
+    const start = told[0]?.waits ?? 0;
+    const beats = this.#shared.map((beat) => (shared ? beat : { ...beat, waits: start, begins: start, at: start }));
+    return { sim, beats, own: lengthen(told, sim.now) };
   }
 
   /**

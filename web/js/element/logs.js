@@ -72,7 +72,7 @@ export function drawLogs(table, { servers, label = english }, options) {
 export function drawLegend(table, moreMarks) {
   const label = labels.get(table);
   const marks = Object.entries({ ...MARKS, ...moreMarks }).filter(([mark]) => table.querySelector(`.row .${mark}`));
-  const keys = marks.map(([mark, key]) => make("span", {}, make("span", { class: `key t t0 ${mark}` }), label(key)));
+  const keys = marks.map(([mark, key]) => make("span", { "data-mark": mark }, make("span", { class: `key t t0 ${mark}` }), label(key)));
   if (table.querySelector(".cell.no-op")) keys.push(make("span", { class: "note" }, label("no_op_note")));
   table.querySelector(".legend").replaceChildren(...keys);
 }

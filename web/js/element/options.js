@@ -2,6 +2,8 @@
 
 const PARTS = ["ring", "logs", "data", "roles", "clients", "sentence", "meter"];
 
+const DETAILS = ["terms", "titles", "progress", "legend"];
+
 const BUTTONS = ["write", "play", "back", "restart"];
 
 // The valid form of each attribute, and a description of it.
@@ -33,6 +35,7 @@ export function readOptions(element) {
     else options.problem += `${name} is "${text}", but must be ${allowed}. `;
   }
   options.show = readWords(element, "show", PARTS, options);
+  options.hide = readWords(element, "hide", DETAILS, options);
   // Frameworks and XHTML give a boolean attribute these values.
   const isPlain = /^(true|false|controls)$/.test(element.getAttribute("controls"));
   options.buttons = isPlain ? undefined : readWords(element, "controls", BUTTONS, options);
@@ -41,7 +44,7 @@ export function readOptions(element) {
 
 // Returns the words of an attribute, or `undefined` if it has none or a wrong one. Adds a wrong word to `options.problem`.
 function readWords(element, name, allowed, options) {
-  const words = element.getAttribute(name)?.match(/[^\s,]+/g) ?? undefined;
+  const words = element.getAttribute(name)?.match(name === "hide" ? /\S+/g : /[^\s,]+/g) ?? undefined;
   const unknown = words?.find((word) => !allowed.includes(word));
   if (!unknown) return words;
   options.problem += `${name} has the word "${unknown}", but its words must be ${allowed.slice(0, -1).join(", ")} or ${allowed.at(-1)}. `;

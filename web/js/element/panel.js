@@ -74,7 +74,8 @@ export function createPanel(root, stage, actions) {
     showPicture(isShown, source) {
       body.hidden = !isShown;
       contents.hidden = isShown || source === root.host || Boolean(source && source.parentNode !== root.host);
-      contents.className = source ? "sourced" : "";
+      // Paper has no controls, so it gets the author's still picture.
+      contents.className = source ? "sourced" : isShown && root.host.querySelector("img") ? "still" : "";
     },
     get controlStyle() {
       return control?.style ?? "";

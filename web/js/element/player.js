@@ -3,12 +3,14 @@
 // At a fixed speed, the real time between two beats, in milliseconds.
 const SHORTEST = 2_000;
 const LONGEST = 8_000;
+// A figure shows the result of a beat for at least this time, even if the motion has used up the time for reading.
+const REST = 1_200;
 
 export class Player {
   // Whether the user has changed the run of a lesson. It then continues without beats.
   changed = false;
   #lessonBranch;
-  // The beginning of the first beat. A whiteboard sets up its logs before it.
+  // The beginning of the first beat. A whiteboard sets up its logs before it, and a figure its cluster.
   #begin;
   #end;
   // The time until which the simulation has planned its pace.
@@ -16,6 +18,8 @@ export class Player {
   #isContinuous;
   // The real time for which the text of the beat has been visible.
   #read = Infinity;
+  // The real time for which the picture has rested below that text.
+  #rested = Infinity;
   // The state of the simulation after the player's last move. Any other state is the work of a script.
   #known;
 
@@ -28,7 +32,7 @@ export class Player {
     this.shown = shown;
     this.beat = 0;
     this.#isContinuous = isContinuous;
-    this.#begin = isContinuous ? 0 : (beats?.[0].begins ?? beats?.[0].at ?? 0);
+    this.#begin = isContinuous ? (beats[0].waits ?? 0) : (beats?.[0].begins ?? beats?.[0].at ?? 0);
     this.#end = end;
     this.#lessonBranch = sim.branches.find((branch) => branch.active).id;
     if (beats) sim.seek(beats[0].at);
@@ -68,7 +72,8 @@ export class Player {
       if (this.rests && beats[this.beat + 1]) {
         // Nobody reads a hidden caption.
         const reading = show?.includes("sentence") === false ? 0 : beats[this.beat].reading;
-        if (this.#read >= reading) [this.beat, this.#read] = [this.beat + 1, 0];
+        this.#rested += duration;
+        if (this.#read >= reading && this.#rested >= REST) [this.beat, this.#read, this.#rested] = [this.beat + 1, 0, 0];
         return true;
       }
     }
@@ -114,15 +119,15 @@ export class Player {
     this.changed = false;
     this.sim.switchBranch(this.#lessonBranch);
     this.beat = Math.min(beat, this.beats.length - 1);
-    this.#read = Infinity;
+    this.#read = this.#rested = Infinity;
     this.seek(this.beats[beat]?.at ?? this.#end);
   }
 
   // Jumps to the moment before the motion of a beat, with its text unread.
   rewind(beat) {
     this.goTo(beat);
-    this.sim.seek(this.beats[beat - 1]?.at ?? 0);
-    this.#read = beat ? Infinity : 0;
+    this.sim.seek(this.beats[beat - 1]?.at ?? this.#begin);
+    this.#read = this.#rested = beat ? Infinity : 0;
   }
 
   // Accepts the state of the simulation as the player's own.

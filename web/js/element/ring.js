@@ -45,7 +45,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
       const votes = make("circle", { class: "votes", r: radius, transform: "rotate(-90)" });
       const majority = make("path", { class: "majority", d: `M0 ${7 - radius}v-14` });
       const name = make("text");
-      const label = make("text");
+      const label = make("text", { class: "label" });
       const title = make("text", { class: "title", y: 6 });
       const caption = make("text", { class: "caption", y: Math.cos(angle) < -0.1 ? radius + 25 : -radius - 16 });
       const group = button(
@@ -81,7 +81,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
     );
     const feats = servers.map(({ feat }) => feat);
     bars = { links: toolbar(links), servers: toolbar(servers) };
-    picture.replaceChildren(regions, picks, divide, bars.links, bars.servers, messages, client.group, ...feats);
+    picture.replaceChildren(divide, regions, picks, bars.links, bars.servers, messages, client.group, ...feats);
   }
 
   function button(command, ...parts) {

@@ -77,16 +77,17 @@ async function load(lesson) {
 // Returns the `text` without its mark-up, its `pieces`, and the time for `reading` it.
 export const caption = (text) => Simulation._caption(text);
 
-// Returns a beat for each step with a text: its caption, and the time `at` which the picture rests below it. `sim` has played
-// the scenario.
-/** @returns {{ place: number, at: number }[]} */
+// Returns a beat for each step with a text: its caption, the time from which the step `waits`, and the time `at` which the picture
+// rests below it. `sim` has played the scenario.
+/** @returns {{ place: number, waits: number, at: number }[]} */
 export function toldSteps(text, sim) {
   const { steps } = JSON.parse(text);
   let shown;
-  return sim._stepTimes().flatMap(([begins, at], place) => {
+  const times = sim._stepTimes();
+  return times.flatMap(([begins, at], place) => {
     const { say, panel, focus } = steps[place];
     shown = panel ?? shown;
-    return say ? { ...caption(say), begins, at, place, panel: shown, focus } : [];
+    return say ? { ...caption(say), waits: times[place - 1]?.[0] ?? 0, begins, at, place, panel: shown, focus } : [];
   });
 }
 

@@ -20,7 +20,7 @@ const LONG = 7;
 const ROW_MIN = 1.35;
 const HEAD_AND_LEGEND = 2.8;
 
-/** @typedef {{ show?: string[], words?: string | null }} Options */
+/** @typedef {{ show?: string[], hide?: string[], words?: string | null }} Options */
 /** @typedef {{ server: number, index: number | undefined }} Focus */
 /** @typedef {{ begins: number, rests: number, focus: Focus[] }} Captioned */
 
@@ -36,7 +36,7 @@ export class Stage {
   story;
 
   #picture = make("svg", { class: "ring", part: "ring", viewBox: "0 0 360 310", role: "group" });
-  #meter = /** @type {HTMLElement} */ (make("div", { part: "meter", role: "img", hidden: "" }));
+  #meter = /** @type {HTMLElement} */ (make("div", { class: "meter", part: "meter", role: "img", hidden: "" }));
   #logs = /** @type {HTMLElement} */ (make("div", { part: "logs" }));
   #answers = make("div", { class: "answers" });
   #panels = new Map(["roles", "clients"].map((name) => [name, createDrawing(name)]));
@@ -184,7 +184,8 @@ export class Stage {
   #drawLogs(player, { logs }, parts) {
     const { shown, changed, beat } = player;
     // A whiteboard has its own columns, and its answers are its marks.
-    const marks = shown ? { rows: logs?.rows.map(({ data }) => ({ data })) } : logs;
+    const marks = shown ? { rows: logs?.rows.map(({ data }) => ({ data })) } : { ...logs };
+    if (this.#options.hide?.includes("progress")) marks.rows = marks.rows?.map((row) => ({ ...row, next: undefined, remark: undefined }));
     drawLogs(this.#logs, this.view, { ...shown, ...marks, ...(!parts.has("logs") && { indexes: [] }) });
     // The whiteboard's answers don't cover a run that the visitor has changed.
     if (!changed && parts.has("logs")) shown?.annotate(this.#logs, player.rests ? beat : beat - 1);

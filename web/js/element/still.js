@@ -28,7 +28,7 @@ export function drawStill(element, style) {
   if (!shadowRoot || !width || !height) throw new Error("The figure has no size. Show it before you save its picture.");
 
   const host = document.createElement("div");
-  for (const name of ["theme", "show", "hide-logs", "lang"]) {
+  for (const name of ["theme", "show", "hide", "hide-logs", "lang"]) {
     const value = element.getAttribute(name);
     if (value !== null) host.setAttribute(name, value);
   }

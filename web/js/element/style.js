@@ -26,6 +26,7 @@ export const STYLE = `
 .t8{--term:#e01fe0;--edge:light-dark(#c81fd0,#ee55ee);--deep:light-dark(#a300b0,#f56bf5)}
 p{margin:0}
 ::slotted(img){max-width:100%;min-height:0;object-fit:contain}
+@media print{slot.still{display:contents!important}.still+div{display:none}}
 .sourced::slotted(pre){display:none!important}
 [role=alert],.unread{color:var(--bad);overflow-wrap:anywhere}
 .say{display:grid;line-height:1.3}
@@ -91,7 +92,7 @@ circle,.divide{fill:none}
 .region{--region:var(--dim);pointer-events:none}
 .r1{--region:var(--blue)}
 path.region{fill:var(--region);stroke:var(--region);stroke-linejoin:round;stroke-linecap:round;opacity:.16}
-text.region{fill:var(--region);font-size:13px;font-weight:700}
+text.region{fill:var(--region);stroke:color-mix(in oklab,var(--region) 16%,var(--back));stroke-width:5;paint-order:stroke;font-size:13px;font-weight:700}
 .wire{stroke-width:1.5}
 .used .wire{stroke:var(--edge);stroke-opacity:.45}
 .divide{stroke:var(--bad);stroke-width:2.5;stroke-dasharray:9 7;stroke-linecap:round}
@@ -178,6 +179,9 @@ s{justify-self:start;box-sizing:border-box;max-width:100%;overflow:hidden;paddin
 .remark:empty{display:none}
 :is(.is-chosen,.figure) .remark{display:block;min-height:1.3em}
 :is(.is-chosen,.figure) .logs .legend{min-height:2.2em;align-content:start}
+.is-chosen .logs .legend{margin-top:.4em}
+:host([hide~=terms]) :is(.named i,:not(.crashed)>.label),:host([hide~=titles]) :is(.title,.row b small),:host([hide~=legend]) .legend,:host([hide~=progress]) [data-mark=known],:host([hide~=progress]) .known:after{display:none}
+:host([hide~=terms]) :not(.crashed)>.disc~text{translate:0 7px}
 .loss{color:var(--bad);font-weight:600}
 .doomed,.cell.deleted,.key.deleted{background-image:linear-gradient(to top left,#0000 calc(50% - 1.2px),var(--dim),#0000 calc(50% + 1.2px))}
 .safe:before,.unknown:before{content:"?";position:absolute;top:-3px;right:-3px;width:7px;height:8px;font:700 11px/1 system-ui}
