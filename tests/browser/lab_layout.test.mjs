@@ -410,7 +410,7 @@ test("each place has the same header, with the product's name and the current pl
   for (const place of tour) {
     await person.goTo(place);
     await places.getByRole("button", { name: place }).and(page.locator("[aria-current=page]")).waitFor();
-    assert.deepEqual(await places.getByRole("button").allInnerTexts(), ["Learn", "Lab", "Whiteboard", "More"]);
+    assert.deepEqual(await places.locator(":is(a, button):visible").allInnerTexts(), ["Read", "Learn", "Lab", "Whiteboard", "More"]);
   }
 
   await resize(page, "360×560");

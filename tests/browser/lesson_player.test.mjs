@@ -85,6 +85,7 @@ test("a lesson and the lab replace each other", async (t) => {
 
 test("the task with the most buttons fits each window, and leads back to its lesson", async (t) => {
   const { page, person } = await meet(visit, t, "#lesson=4&step=99", STILL);
+  assert.equal(await page.getByRole("link", { name: "Read the chapter “Who may lead”" }).getAttribute("href"), "read/#who-may-lead");
   await person.button("Try it yourself").click();
   await person.button("Write").waitFor();
   await person.button("Heal", { disabled: true }).waitFor();

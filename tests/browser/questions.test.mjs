@@ -48,6 +48,21 @@ test("a search in the tab of the lessons also finds questions and terms, and ope
   await page.waitForURL(/#lesson=03/);
 });
 
+test("the library and the lab's search lead to a chapter of the article", async (t) => {
+  const { page } = await meet(visit, t, "#questions");
+  await library(page).getByRole("combobox").fill("Figure 4");
+  await library(page).getByRole("option", { name: /^Elections/, selected: true }).waitFor();
+  await page.keyboard.press("Enter");
+  await page.waitForURL(`${visit.url}read/#elections`);
+  await page.getByRole("link", { name: "Read", exact: true }).and(page.locator("[aria-current=page]")).waitFor();
+
+  const { page: lab } = await meet(visit, t);
+  await lab.keyboard.press("/");
+  await lab.getByRole("combobox", { name: "Search all actions" }).fill("什么是脑裂");
+  await lab.getByRole("group", { name: /^Chapters/ }).getByRole("option").click();
+  await lab.waitForURL(`${visit.url}read/zh-Hans.html#terms`);
+});
+
 test("an entry opens by keyboard, and its answer stays through its runs, a reload and Back", async (t) => {
   const entry = entries.find(({ runs, figure }) => figure === undefined && runs[0].board && runs[1]?.scenario && runs[1].step > 1);
   const link = `#question=${entry.id}`;
@@ -225,7 +240,7 @@ test("without JavaScript, links lead from the first page to every answer", async
   t.after(() => plain.close());
   const page = await plain.context.newPage();
   await page.goto(plain.url);
-  await page.locator("noscript a").click();
+  await page.locator("noscript a[href='questions/']").click();
   await page.getByRole("heading", { name: "Questions about Raft" }).waitFor();
 
   const problems = watchProblems(page);

@@ -3,7 +3,8 @@
 use std::fmt::Write;
 
 /// The names and the addresses of the places that stand in the header itself.
-const TABS: [(&str, &str); 3] = [("Learn", "#learn"), ("Lab", "#lab"), ("Whiteboard", "#whiteboard")];
+const TABS: [(&str, &str); 4] =
+    [("Read", "read/"), ("Learn", "#learn"), ("Lab", "#lab"), ("Whiteboard", "#whiteboard")];
 /// The places in the menu "More".
 const FURTHER: [(&str, &str); 3] =
     [("Questions", "questions/"), ("Build", "build/"), ("Your cluster", "#your-cluster")];
@@ -14,13 +15,17 @@ const LOGO: &str = r#"<svg viewBox="0 0 24 24" width="24" height="24" aria-hidde
 
 /// Returns the header of a page in a folder of the site. `here` names its place, and `own` has its own links, as HTML.
 pub(crate) fn header(here: &str, own: &str) -> String {
-    let (tabs, main, further) = (links(TABS, "tab"), links(TABS, "main"), links(FURTHER, "further"));
+    let (tabs, main, further) =
+        (links(&TABS, "tab", here), links(&TABS, "main", here), links(&FURTHER, "further", here));
+
+    // A wide window names the current place after "More", unless that place has a tab.
+    let current = if TABS.iter().any(|(name, _)| *name == here) { "current" } else { "current in-menu" };
     format!(
         r#"<header>
 <a class="home" href="../">{LOGO}Raftarium</a>
 <nav aria-label="Places">
 {tabs}<details>
-<summary><span class="product" aria-hidden="true">Raftarium</span><span class="more">More</span> <span class="current">{here}</span></summary>
+<summary><span class="product" aria-hidden="true">Raftarium</span><span class="more">More</span> <span class="{current}">{here}</span></summary>
 <div>
 {main}{further}</div>
 </details>
@@ -30,10 +35,11 @@ pub(crate) fn header(here: &str, own: &str) -> String {
     )
 }
 
-fn links(places: [(&str, &str); 3], class: &str) -> String {
+fn links(places: &[(&str, &str)], class: &str, here: &str) -> String {
     let mut links = String::new();
     for (name, address) in places {
-        _ = writeln!(links, r#"<a class="{class}" href="../{address}">{name}</a>"#);
+        let current = if *name == here { r#" aria-current="page""# } else { "" };
+        _ = writeln!(links, r#"<a class="{class}" href="../{address}"{current}>{name}</a>"#);
     }
     links
 }

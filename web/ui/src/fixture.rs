@@ -10,6 +10,7 @@ use raftarium_sim::{ClientId, Command, Op, Setup, Timeline, View};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
+use crate::common::library::chapters::Chapters;
 use crate::common::library::shelf::Cards;
 use crate::learn::attack;
 use crate::progress::number_of;
@@ -76,6 +77,11 @@ pub(crate) fn glossary() -> Glossary {
 pub(crate) fn questions() -> Questions {
     let list = raftarium_finish::question_list().expect("the files are valid");
     Questions::read(&list).expect("the list is valid")
+}
+
+/// Returns the chapters of the article.
+pub(crate) fn chapters() -> Chapters {
+    Chapters::read(&raftarium_finish::chapter_list().expect("the article is valid"))
 }
 
 /// Returns such a run after one second. It has a leader by then.

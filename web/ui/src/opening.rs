@@ -20,6 +20,7 @@ use crate::app::App;
 use crate::app::page_settings::{DARK, LARGE, LETTERS, work_item};
 use crate::browser::size::ASSUMED;
 use crate::common::header::{BUILD, Way, help_and_settings, navigation};
+use crate::common::library::chapters::ARTICLE;
 use crate::fixture;
 use crate::learn::tour;
 use crate::state::learn::lesson::Turn;
@@ -41,7 +42,7 @@ const RING_SIZES: [Size; 4] = [
 /// `web/build/bundle.mjs` puts the buttons of "Build" into the slot, and `header.js` adds the behaviour.
 #[component]
 fn HeaderOfBuild() -> Html {
-    let addresses = [MAP, "#lab", "#whiteboard", "#questions", "build/", YOURS];
+    let addresses = [ARTICLE, MAP, "#lab", "#whiteboard", "#questions", "build/", YOURS];
     let ways = addresses.map(|address| Way::Link(format!("../{address}").into()));
     let switches = [DARK, LARGE, LETTERS].iter().map(|switch| switch.checkbox(false, Callback::noop()));
     let settings = switches.chain([work_item()]).collect();

@@ -1,5 +1,6 @@
-//! The line below the header on a first visit. It says what Raft is, and offers the tour and the first attack. When the
-//! visitor takes up the dare, the same line says where x=1 still is, so that the picture below stays in its place.
+//! The line below the header on a first visit. It says what Raft is, and offers the article, the tour and the first
+//! attack. When the visitor takes up the dare, the same line says where x=1 still is, so that the picture below stays in
+//! its place.
 
 use std::rc::Rc;
 
@@ -7,6 +8,7 @@ use raftarium_sim::stage::dare::{Dare, Standing};
 use yew::prelude::*;
 
 use crate::browser::{focus, language};
+use crate::common::library::chapters::{ARTICLE, CHINESE_ARTICLE};
 use crate::state::{State, VisitorAction, use_dispatch};
 use crate::widgets::icon::{Picture, icon};
 
@@ -63,12 +65,16 @@ fn Welcome(props: &Props) -> Html {
 }
 
 fn greeting() -> Html {
+    let prefers_chinese = language::offered_tour().is_some_and(|tour| tour.tag == "zh-Hans");
     html! {
         <>
             <p>
                 <strong>{ "Raft" }</strong><span class="more">{ " is an algorithm that" }</span>
                 { " lets servers agree" }<span class="more">{ " on their data" }</span>{ ", even when some fail." }
             </p>
+            <a href={if prefers_chinese { CHINESE_ARTICLE } else { ARTICLE }} aria-label="Read why it works">
+                { "Read" }<span class="more">{ " why it works" }</span>
+            </a>
             { tour_link() }
             <a href={ATTACK} aria-label="Attack a cluster">
                 { "Attack" }<span class="more">{ " a cluster" }</span>

@@ -50,6 +50,11 @@ pub(crate) fn push(number: u32, link: &str) {
     }
 }
 
+/// Leaves the page for `address`, as a link does.
+pub(crate) fn follow(address: &str) {
+    _ = window().location().assign(address);
+}
+
 /// Leaves the page for `address`, without a new entry in the history. Returns whether the browser allows it.
 pub(crate) fn replace(address: &str) -> bool {
     window().location().replace(address).is_ok()

@@ -1,11 +1,12 @@
 //! The part of the header that all places share: the name of the product, the main places, and the menu "More".
 //!
-//! "Build" is a page of its own. `opening.rs` renders its header from these parts. The plain pages have the same header
-//! without a script, from `web/finish`.
+//! "Read" and "Build" are pages of their own. `opening.rs` renders the header of "Build" from these parts. "Read" and the
+//! other plain pages have the same header without a script, from `web/finish`.
 
 use yew::prelude::*;
 
 use crate::browser::location;
+use crate::common::library::chapters::ARTICLE;
 use crate::state::from_build::repaired_program_link;
 use crate::state::{BoardAction, Dispatch, Page, PanelAction, PlaceAction, Shelf, latest, on};
 use crate::widgets::drop::{drop_down, drop_item};
@@ -23,6 +24,7 @@ pub(crate) struct Label {
     title: &'static str,
 }
 
+const READ: Label = Label { name: "Read", title: "Why Raft works: an article with live figures" };
 const LEARN: Label = Label { name: "Learn", title: "Attacks, lessons and practice" };
 const LAB: Label = Label { name: "Lab", title: "Use and break this cluster on your own" };
 const WHITEBOARD: Label = Label { name: "Whiteboard", title: "Type your own logs, and take each step by hand" };
@@ -31,8 +33,8 @@ pub(crate) const BUILD: Label = Label { name: "Build", title: "Write your own Ra
 const YOURS: Label = Label { name: "Your cluster", title: "Why did it have no leader? Answered from its logs" };
 
 /// All places. The first [`TABS`] stand in the header itself.
-const PLACES: [Label; 6] = [LEARN, LAB, WHITEBOARD, QUESTIONS, BUILD, YOURS];
-const TABS: usize = 3;
+const PLACES: [Label; 7] = [READ, LEARN, LAB, WHITEBOARD, QUESTIONS, BUILD, YOURS];
+const TABS: usize = 4;
 
 /// The way to a place.
 pub(crate) enum Way {
@@ -71,6 +73,7 @@ pub(crate) fn places_with(dispatch: &Dispatch, here: Tab, further: Html) -> Html
 
     let lab = dispatch.clone();
     let ways = [
+        Way::Link(ARTICLE.into()),
         Way::Press(on(dispatch, PlaceAction::ShowPage(Some(Page::Map)))),
         Way::Press(Callback::from(move |_| to_lab(&lab))),
         Way::Press(on(dispatch, BoardAction::Resume)),

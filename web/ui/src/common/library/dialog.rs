@@ -7,14 +7,15 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::chapters::use_chapters;
 use super::files::use_list;
-use super::listing::{Listing, Row, Section};
+use super::listing::{Listing, Row, Section, Target};
 use super::search::{GLOSSARY, Index};
-use crate::browser::{document, element};
+use crate::browser::{document, element, location};
 use crate::common::glossary::use_glossary;
 use crate::common::paste::{in_lines, in_one_line, open_pasted, pasted};
 use crate::common::questions::{open_empty_board, use_questions};
-use crate::state::{Action, BoardAction, Dispatch, OpenAction, PanelAction, Shelf, Wanted, latest, on, use_dispatch};
+use crate::state::{Action, BoardAction, Dispatch, OpenAction, PanelAction, Shelf, latest, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 use crate::widgets::finder::{Finder, Words, use_finder};
 use crate::widgets::tabs::{Tab, tab_list};
@@ -67,12 +68,16 @@ pub(crate) fn Library(&Props { shelf }: &Props) -> Html {
 
     // The whiteboard is the first result for a text with logs.
     let first_row = usize::from(has_logs);
-    let files: Vec<Wanted> = listing.rows().map(|row| row.wanted.clone()).collect();
-    let count = first_row + files.len();
+    let targets: Vec<Target> = listing.rows().map(|row| row.target.clone()).collect();
+    let count = first_row + targets.len();
     let take = {
-        let (ask, leave) = (ask.clone(), leave.clone());
-        Callback::from(move |at: usize| match at.checked_sub(first_row) {
-            Some(row) => leave.emit(Action::from(OpenAction::Want(files[row].clone()))),
+        let (ask, leave, modal) = (ask.clone(), leave.clone(), modal.clone());
+        Callback::from(move |at: usize| match at.checked_sub(first_row).map(|row| &targets[row]) {
+            Some(Target::File(wanted)) => leave.emit(Action::from(OpenAction::Want(wanted.clone()))),
+            Some(Target::Page(address)) => {
+                modal.close();
+                location::follow(address);
+            }
             None => ask.emit(()),
         })
     };
@@ -154,17 +159,20 @@ fn use_listing(shelf: Shelf, text: &str) -> Listing {
     let lessons = use_list(Shelf::Lessons);
     let attacks = use_list(Shelf::Attacks);
     let glossary = use_glossary().unwrap_or_default();
+    let chapters = use_chapters();
 
     // A list that is missing leaves the others searchable. The index grows when the list arrives.
     let is_searching = is_search(text);
     let counts = [&lessons, &attacks].map(|cards| cards.as_ref().map_or(0, |cards| cards.cards.len()));
-    let index = use_memo((is_searching, questions.is_ok(), counts, glossary.terms.len()), |_| {
+    let entries = glossary.terms.len() + chapters.all().count();
+    let index = use_memo((is_searching, questions.is_ok(), counts, entries), |_| {
         let mut index = Index::default();
         if is_searching {
             if let Ok(questions) = &questions {
                 index.add_questions(questions);
             }
             index.add_glossary(&glossary);
+            index.add_chapters(&chapters);
             for (shelf, cards) in [(Shelf::Lessons, &lessons), (Shelf::Attacks, &attacks)] {
                 if let Ok(cards) = cards.as_ref() {
                     index.add_cards(shelf, cards, &glossary);
@@ -252,7 +260,7 @@ fn sections(listing: &Listing, finder: &Finder, mut first: usize, take: &Callbac
             >
                 <span class="name">
                     { &row.title }
-                    if section.title != GLOSSARY && progress.has(&row.wanted.name) {
+                    if section.title != GLOSSARY && row.file().is_some_and(|file| progress.has(&file.name)) {
                         <span class="done">{ " ✓ done" }</span>
                     }
                 </span>

@@ -18,11 +18,18 @@ pub(super) struct Section {
     pub(super) rows: Vec<Row>,
 }
 
-/// A question, a lesson, an attack or a term.
+/// What a row opens.
+#[derive(Clone)]
+pub(crate) enum Target {
+    File(Wanted),
+    /// The address of another page of the site.
+    Page(String),
+}
+
+/// A question, a lesson, an attack, a term or a chapter.
 #[derive(Clone)]
 pub(crate) struct Row {
-    /// The file that the row opens.
-    pub(crate) wanted: Wanted,
+    pub(crate) target: Target,
     pub(crate) title: String,
     pub(crate) source: String,
     pub(crate) text: String,
@@ -61,9 +68,18 @@ impl Listing {
 }
 
 impl Row {
+    /// Returns the file that the row opens, unless it leads to another page.
+    pub(super) const fn file(&self) -> Option<&Wanted> {
+        if let Target::File(wanted) = &self.target { Some(wanted) } else { None }
+    }
+
+    pub(super) fn of_page(address: String, title: &str, text: &str) -> Self {
+        Self { target: Target::Page(address), title: title.to_owned(), source: String::new(), text: text.to_owned() }
+    }
+
     pub(super) fn of_entry(entry: &Entry) -> Self {
         Self {
-            wanted: Wanted::new(Shelf::Questions, &entry.id),
+            target: Target::File(Wanted::new(Shelf::Questions, &entry.id)),
             title: entry.question.clone(),
             source: entry.section.clone(),
             text: entry.summary().to_owned(),
@@ -72,7 +88,7 @@ impl Row {
 
     pub(crate) fn of_card(shelf: Shelf, card: &Card) -> Self {
         Self {
-            wanted: Wanted::new(shelf, &card.name),
+            target: Target::File(Wanted::new(shelf, &card.name)),
             title: card.title.clone(),
             source: card.source.clone(),
             text: card.look.clone(),
@@ -81,7 +97,7 @@ impl Row {
 
     pub(crate) fn of_tour() -> Self {
         Self {
-            wanted: Wanted::tour(),
+            target: Target::File(Wanted::tour()),
             title: "Raft in ten minutes".to_owned(),
             source: String::new(),
             text: "The tour for beginners: leader election, log replication, crashes and partitions.".to_owned(),
@@ -95,6 +111,6 @@ impl Row {
             None => (Wanted::tour(), "the tour".to_owned()),
         };
         let text = format!("{} See {place}.", term.definition);
-        Self { wanted, title: term.name.clone(), source: String::new(), text }
+        Self { target: Target::File(wanted), title: term.name.clone(), source: String::new(), text }
     }
 }

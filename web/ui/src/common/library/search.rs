@@ -1,10 +1,13 @@
-//! The search of the library, which finds questions, terms, lessons and attacks from every tab.
+//! The search of the library, which finds questions, terms, lessons, attacks and chapters from every tab.
 //!
 //! All of them share one ranking. Separate rankings would each complete a word that only another list knows, and so
 //! find "capacity" for "CAP".
 
+use std::rc::Rc;
+
 use raftarium_sim::Order;
 
+use super::chapters::{CHAPTERS, Chapters};
 use super::keywords;
 use super::listing::{Listing, Row, Section};
 use super::shelf::Cards;
@@ -15,7 +18,7 @@ use crate::widgets::glossary::Glossary;
 
 /// The heading of the terms.
 pub(super) const GLOSSARY: &str = "Glossary";
-/// There are far fewer terms, lessons and attacks than questions, so their later results hardly ever fit.
+/// There are far fewer terms, lessons, attacks and chapters than questions, so their later results hardly ever fit.
 const OTHER_RESULTS: usize = 5;
 const CAVEAT: &str = "These results share words with your text. They may not answer it.";
 const NOTHING: &str = "Nothing was found. Try other English words, or empty the field to see all.";
@@ -23,6 +26,7 @@ const NOTHING: &str = "Nothing was found. Try other English words, or empty the 
 /// A section of the results.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ResultSection {
+    Chapter,
     Term,
     Lesson,
     Question,
@@ -30,7 +34,7 @@ enum ResultSection {
 }
 
 impl ResultSection {
-    const ALL: [Self; 4] = [Self::Term, Self::Lesson, Self::Question, Self::Attack];
+    const ALL: [Self; 5] = [Self::Chapter, Self::Term, Self::Lesson, Self::Question, Self::Attack];
 
     const fn of_tab(tab: Shelf) -> Self {
         match tab {
@@ -47,6 +51,7 @@ impl ResultSection {
 
     const fn heading(self) -> &'static str {
         match self {
+            Self::Chapter => CHAPTERS,
             Self::Term => GLOSSARY,
             Self::Lesson => "Lessons",
             Self::Question => SIMILAR,
@@ -61,6 +66,7 @@ pub(super) struct Index {
     /// The rows, in the order in which the ranking has received them.
     rows: Vec<(ResultSection, Row)>,
     ranking: Ranking,
+    chapters: Rc<Chapters>,
 }
 
 impl Index {
@@ -79,6 +85,13 @@ impl Index {
         self.add(ResultSection::Lesson, Row::of_tour(), &keywords::of_tour(glossary));
     }
 
+    pub(super) fn add_chapters(&mut self, chapters: &Rc<Chapters>) {
+        for chapter in chapters.all() {
+            self.add(ResultSection::Chapter, chapter.row(), &chapter.keywords());
+        }
+        self.chapters = Rc::clone(chapters);
+    }
+
     pub(super) fn add_cards(&mut self, shelf: Shelf, cards: &Cards, glossary: &Glossary) {
         for card in &cards.cards {
             let keywords = format!("{} {}", keywords::of_card(card, glossary), cards.groups[card.group]);
@@ -94,25 +107,27 @@ impl Index {
     /// Returns the closest rows of each kind. The kind of the open tab comes first.
     ///
     /// A text such as "What is a term?" gets only that definition from the glossary. In the tab of the questions, the
-    /// definition comes first, unless the closest question asks the same.
+    /// definition comes first, unless the closest question asks the same. A figure of the paper or a Chinese term
+    /// gets only the chapters that it names, and they can come first in every tab.
     pub(super) fn search(&self, text: &str, tab: Shelf) -> Listing {
         let order = self.ranking.order(text);
-        if order.is_empty() {
-            return Listing::empty(NOTHING);
-        }
-
         let found = |kind: ResultSection| {
             let rows = order.iter().map(|&position| &self.rows[position]);
             rows.filter(move |(other, _)| *other == kind).map(|(_, row)| row)
         };
+        let closest_question = found(ResultSection::Question).next();
+        let named = self.chapters.named(text, closest_question.map_or("", |row| &row.title));
+        if order.is_empty() && named.rows.is_empty() {
+            return Listing::empty(NOTHING);
+        }
+
         let asked = subject(text);
         let is_asked = |row: &Row| subject(&row.title) == asked;
         let is_defined = found(ResultSection::Term).any(is_asked);
 
         let first = match ResultSection::of_tab(tab) {
-            ResultSection::Question if is_defined && !found(ResultSection::Question).next().is_some_and(is_asked) => {
-                ResultSection::Term
-            }
+            _ if named.comes_first => ResultSection::Chapter,
+            ResultSection::Question if is_defined && !closest_question.is_some_and(is_asked) => ResultSection::Term,
             kind => kind,
         };
         let mut kinds = ResultSection::ALL;
@@ -121,7 +136,8 @@ impl Index {
         let mut sections = Vec::new();
         for kind in kinds {
             let fitting = found(kind).filter(|row| kind != ResultSection::Term || !is_defined || is_asked(row));
-            let rows: Vec<Row> = fitting.take(kind.most()).cloned().collect();
+            let is_named = kind == ResultSection::Chapter && !named.rows.is_empty();
+            let rows = if is_named { named.rows.clone() } else { fitting.take(kind.most()).cloned().collect() };
             if !rows.is_empty() {
                 sections.push(Section { title: kind.heading().to_owned(), rows });
             }
@@ -134,6 +150,8 @@ impl Index {
 mod tests {
 
     use super::*;
+    use crate::common::library::chapters::LOOKUPS;
+    use crate::common::library::listing::Target;
     use crate::fixture;
 
     const TABS: [Shelf; 3] = [Shelf::Questions, Shelf::Lessons, Shelf::Attacks];
@@ -143,6 +161,7 @@ mod tests {
         let mut index = Index::default();
         index.add_questions(&fixture::questions());
         index.add_glossary(&glossary);
+        index.add_chapters(&Rc::new(fixture::chapters()));
 
         for shelf in [Shelf::Lessons, Shelf::Attacks] {
             index.add_cards(shelf, &fixture::cards(shelf), &glossary);
@@ -151,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn every_tab_finds_lessons_terms_questions_and_attacks() {
+    fn every_tab_finds_lessons_terms_questions_attacks_and_chapters() {
         let index = index();
         for (text, heading, first) in [
             ("fsync", "Lessons", "7. What must be on disk"),
@@ -162,6 +181,8 @@ mod tests {
             ("tutorial", "Lessons", "Raft in ten minutes"),
             ("What is a snapshot?", "Glossary", "snapshot"),
             ("fig. 8", SIMILAR, "Figure 8"),
+            ("fig. 8", CHAPTERS, "Figure 8"),
+            ("fsync", CHAPTERS, "Disks"),
             ("four copies", "Attacks", "6. Four copies"),
         ] {
             for tab in TABS {
@@ -174,10 +195,31 @@ mod tests {
     }
 
     #[test]
+    fn a_figure_or_a_chinese_term_gets_its_chapter_first() {
+        let index = index();
+        for (text, address) in LOOKUPS {
+            for tab in TABS {
+                let first = &index.search(text, tab).sections[0].rows[0];
+                assert!(matches!(&first.target, Target::Page(page) if page == address), "{text}: {}", first.title);
+            }
+        }
+    }
+
+    #[test]
+    fn figure_8_gets_its_answer_and_then_its_chapter() {
+        let sections = index().search("Figure 8", Shelf::Questions).sections;
+        assert_eq!(sections[0].rows[0].file().map(|file| file.name.as_str()), Some("figure-8"));
+        assert_eq!((sections[1].title.as_str(), sections[1].rows.len()), (CHAPTERS, 1));
+    }
+
+    #[test]
     fn the_results_of_the_open_tab_come_first() {
         let index = index();
         for tab in TABS {
-            assert_eq!(index.search("leader log", tab).rows().next().map(|row| row.wanted.shelf), Some(tab));
+            assert_eq!(
+                index.search("leader log", tab).rows().next().and_then(Row::file).map(|file| file.shelf),
+                Some(tab)
+            );
             assert_eq!(index.search("zebra", tab).remark, NOTHING);
         }
     }
@@ -202,7 +244,7 @@ mod tests {
         for entry in fixture::questions().entries() {
             for wording in entry.also.iter().chain([&entry.question]) {
                 let listing = index.search(wording, Shelf::Questions);
-                assert!(listing.rows().any(|row| row.wanted.name == entry.id), "{wording}");
+                assert!(listing.rows().filter_map(Row::file).any(|file| file.name == entry.id), "{wording}");
             }
         }
     }

@@ -1,10 +1,12 @@
-//! The palette: one search for actions, settings, lessons, questions, views and definitions.
+//! The palette: one search for actions, settings, lessons, chapters, questions, views and definitions.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::browser::location;
 use crate::common::glossary::use_glossary;
+use crate::common::library::chapters::use_chapters;
 use crate::common::library::files::list;
 use crate::common::library::shelf::Cards;
 use crate::common::questions::use_questions;
@@ -36,8 +38,15 @@ pub(crate) fn Palette() -> Html {
     let stories: Vec<(Shelf, &Cards)> =
         shelves.into_iter().zip(&lists).filter_map(|(shelf, cards)| Some((shelf, &**cards.as_ref()?))).collect();
     let glossary = use_glossary().unwrap_or_default();
-    let wish =
-        Wish { text: finder.text(), of: of.as_deref(), stories: &stories, questions: &questions, glossary: &glossary };
+    let chapters = use_chapters();
+    let wish = Wish {
+        text: finder.text(),
+        of: of.as_deref(),
+        stories: &stories,
+        questions: &questions,
+        glossary: &glossary,
+        chapters: &chapters,
+    };
     let found: Rc<[Hit]> = with_scene(&state, |scene| find(scene, wish, Subject::of(state.panels.selection))).into();
     let count = found.len();
     let at = finder.at(count);
@@ -59,6 +68,7 @@ pub(crate) fn Palette() -> Html {
                     dispatch.emit(PanelAction::Fill(Form::Settings(None)).into());
                 }
                 Gives::Place(place) => place.visit(&dispatch),
+                Gives::Page(address) => location::follow(address),
                 Gives::Objects(_) => {}
             }
         })

@@ -6,6 +6,7 @@
 mod answers;
 pub(crate) mod bar;
 mod caption;
+mod chapter;
 mod data;
 pub(crate) mod keys;
 mod reports;
@@ -99,6 +100,7 @@ fn beat(dispatch: &Dispatch, props: &Props, calm: &State, lesson: &LessonState, 
             }
             { answers::answers(dispatch, lesson, &state.run.view, wording) }
             { steps::exits(dispatch, state, lesson) }
+            { chapter::link(state, lesson) }
             { props.below.clone() }
         </>
     };

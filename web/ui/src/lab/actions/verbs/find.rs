@@ -1,12 +1,13 @@
-//! The search for actions, settings, lessons, questions, views and definitions.
+//! The search for actions, settings, lessons, chapters, questions, views and definitions.
 
 use raftarium_sim::Order;
 use raftarium_sim::core::NodeId;
 use raftarium_sim::questions::Entry;
 use raftarium_sim::{ClientId, View};
 
+use crate::common::library::chapters::{CHAPTERS, Chapter, Chapters};
 use crate::common::library::keywords;
-use crate::common::library::listing::Row;
+use crate::common::library::listing::{Row, Target};
 use crate::common::library::shelf::{Card, Cards};
 use crate::common::questions::SIMILAR;
 use crate::forms::{Field, settings};
@@ -39,6 +40,7 @@ pub(crate) enum MatchGroup {
     Views,
     Glossary,
     Lessons,
+    Chapters,
     Questions,
 }
 
@@ -53,6 +55,7 @@ impl MatchGroup {
             Self::Views => "Time and views",
             Self::Glossary => "Glossary",
             Self::Lessons => "Lessons",
+            Self::Chapters => CHAPTERS,
             Self::Questions => SIMILAR,
         }
     }
@@ -83,7 +86,10 @@ pub(crate) struct Hit {
 impl Hit {
     /// Returns the result for a row of the library.
     pub(super) fn of_row(kind: MatchGroup, row: Row) -> Self {
-        let gives = Gives::Action(OpenAction::Want(row.wanted).into());
+        let gives = match row.target {
+            Target::File(wanted) => Gives::Action(OpenAction::Want(wanted).into()),
+            Target::Page(address) => Gives::Page(address),
+        };
         Self { kind, name: row.title, says: row.text, key: None, refused: false, gives }
     }
 }
@@ -95,6 +101,8 @@ pub(crate) enum Gives {
     /// Opens the form with all settings, at the field with this identifier.
     Setting(String),
     Place(&'static Destination),
+    /// Leaves for the page with this address.
+    Page(String),
     /// Lists the objects for the action with this general name.
     Objects(String),
 }
@@ -108,6 +116,7 @@ pub(crate) struct Wish<'a> {
     pub(crate) stories: &'a [(Shelf, &'a Cards)],
     pub(crate) questions: &'a Questions,
     pub(crate) glossary: &'a Glossary,
+    pub(crate) chapters: &'a Chapters,
 }
 
 /// Returns everything that matches every word of the text, best matches first within each group. Without any words,
@@ -120,7 +129,9 @@ pub(crate) fn find(scene: &VerbContext<'_>, wish: Wish<'_>, selected: Subject) -
         if !words.is_empty() {
             found.extend(fields(scene, &words));
             found.extend(terms::definitions(wish.glossary, &words));
-            found.extend(similar_questions(wish, &words));
+            let questions = similar_questions(wish, &words);
+            found.extend(chapters(wish, &words, questions.first()));
+            found.extend(questions);
             found.extend(terms::tour(wish.glossary, &words));
             found.extend(terms::chinese_tour(&words));
             found.extend(wish.stories.iter().flat_map(|&(shelf, cards)| stories(shelf, cards, wish.glossary, &words)));
@@ -323,6 +334,22 @@ fn similar_questions(wish: Wish<'_>, words: &[String]) -> Vec<(u32, Hit)> {
     wish.questions.closest(wish.text).into_iter().map(|entry| (score, hit(entry))).collect()
 }
 
+/// Returns the chapters that the text names by a figure or a Chinese term, or else those that match its words. Named
+/// chapters are either the best results, or follow the `closest_question`.
+fn chapters(wish: Wish<'_>, words: &[String], closest_question: Option<&(u32, Hit)>) -> Vec<(u32, Hit)> {
+    let named = wish.chapters.named(wish.text, closest_question.map_or("", |(_, hit)| &hit.name));
+    if !named.rows.is_empty() {
+        let score = closest_question.filter(|_| !named.comes_first).map_or(0, |(score, _)| score + 1);
+        return named.rows.into_iter().map(|row| (score, Hit::of_row(MatchGroup::Chapters, row))).collect();
+    }
+
+    let hit = |chapter: Chapter<'_>| {
+        let score = score(chapter.title(), &chapter.keywords().to_ascii_lowercase(), words)?;
+        Some((after_actions(score, words), Hit::of_row(MatchGroup::Chapters, chapter.row())))
+    };
+    wish.chapters.all().filter_map(hit).collect()
+}
+
 /// Returns the lessons or the attacks.
 fn stories(shelf: Shelf, cards: &Cards, glossary: &Glossary, words: &[String]) -> Vec<(u32, Hit)> {
     let hit = |card: &Card| {
@@ -347,9 +374,11 @@ mod tests {
     use raftarium_sim::questions::Source;
 
     use super::*;
+    use crate::common::library::chapters::LOOKUPS;
     use crate::fixture::{self, cards};
 
     static QUESTIONS: LazyLock<Questions> = LazyLock::new(fixture::questions);
+    static ARTICLE: LazyLock<Chapters> = LazyLock::new(fixture::chapters);
 
     fn hits(text: &str, of: Option<&str>, selected: Subject) -> Vec<Hit> {
         let timeline = fixture::settled(5);
@@ -357,7 +386,7 @@ mod tests {
         let shelves = [Shelf::Lessons].map(|shelf| (shelf, cards(shelf)));
         let stories: Vec<(Shelf, &Cards)> = shelves.iter().map(|(shelf, cards)| (*shelf, cards)).collect();
         let glossary = fixture::glossary();
-        let wish = Wish { text, of, stories: &stories, questions: &QUESTIONS, glossary: &glossary };
+        let wish = Wish { text, of, stories: &stories, questions: &QUESTIONS, glossary: &glossary, chapters: &ARTICLE };
         find(&VerbContext::of(&view, timeline.world()), wish, selected)
     }
 
@@ -480,6 +509,23 @@ mod tests {
                 found.iter().any(|hit| hit.kind == MatchGroup::Lessons && hit.name.ends_with(lesson)),
                 "{text}: {lesson}"
             );
+        }
+    }
+
+    #[test]
+    fn a_figure_or_a_chinese_term_gets_its_chapter_first() {
+        for (text, address) in LOOKUPS {
+            let first = hits(text, None, Subject::Cluster).swap_remove(0);
+            assert!(matches!(&first.gives, Gives::Page(page) if page == address), "{text}: {first:?}");
+        }
+    }
+
+    #[test]
+    fn english_words_find_a_chapter_among_other_results() {
+        for (text, title) in [("Figure 8", "Figure 8"), ("split brain", "Terms"), ("snapshot", "Limits")] {
+            let found = hits(text, None, Subject::Cluster);
+            let at = found.iter().position(|hit| hit.kind == MatchGroup::Chapters && hit.name == title);
+            assert!(at.is_some_and(|at| at > 0), "{text}: {at:?}");
         }
     }
 

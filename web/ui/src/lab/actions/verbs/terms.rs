@@ -3,7 +3,7 @@
 //! The words come from the glossary's files, so the search finds a new term as soon as a lesson defines it.
 
 use crate::common::library::keywords;
-use crate::common::library::listing::Row;
+use crate::common::library::listing::{Row, Target};
 use crate::lab::actions::verbs::find::{Hit, MatchGroup, after_actions, score};
 use crate::state::Wanted;
 use crate::widgets::glossary::Glossary;
@@ -37,7 +37,7 @@ pub(super) fn chinese_tour(words: &[String]) -> Vec<(u32, Hit)> {
     for (topic, screen) in CHINESE_TOPICS {
         if words.iter().any(|word| word.contains(topic)) {
             let (wanted, text) = (Wanted::tour_at(screen, "zh-Hans"), "十分钟看懂 Raft".to_owned());
-            let row = Row { wanted, title: topic.to_owned(), source: String::new(), text };
+            let row = Row { target: Target::File(wanted), title: topic.to_owned(), source: String::new(), text };
             found.push((after_actions(0, words), Hit::of_row(MatchGroup::Lessons, row)));
         }
     }
