@@ -9,7 +9,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::ops::Range;
 
-use raftarium_core::{Event, Instant, LogIndex, NodeId};
+use raftarium_core::{Event, Instant, LogIndex, NodeId, Term};
 
 use super::{Cell, Column, News, Picture, Pin, Remark, Row, cluster};
 use crate::model::trace::{Record, TraceEvent};
@@ -69,6 +69,12 @@ impl Picture {
             let distance = follower.zip(leader).map(|(from, to)| to.cast_signed() - from.cast_signed());
 
             for comparison in comparisons(repair).filter(|it| has_column(&self.columns, it.index)) {
+                // A follower that skips the consistency check also accepts a request after an entry of another term.
+                let terms = [follower, leader].map(|row| self.term_at(row?, comparison.index));
+                if comparison.likeness == Likeness::Equal && matches!(terms, [Some(one), Some(other)] if one != other) {
+                    continue;
+                }
+
                 if let Some(follower) = follower {
                     let rows_to_leader = if has_lines { distance } else { None };
                     self.rows[follower].compared.push(Comparison { rows_to_leader, ..comparison });
@@ -83,6 +89,10 @@ impl Picture {
                 mark_follower(&mut self.rows[follower], repair, &self.columns);
             }
         }
+    }
+
+    fn term_at(&self, row: usize, index: LogIndex) -> Option<Term> {
+        Some(self.rows[row].cells.iter().find(|cell| cell.index == index)?.tile.as_ref()?.term)
     }
 }
 
