@@ -6,14 +6,23 @@
 use std::path::Path;
 use std::{fs, io};
 
-/// Shortens the inline styles and scripts of the page in `folder`.
+use crate::files::files;
+
+/// Shortens the inline styles and scripts of the page in `folder`, and the script of its wasm module.
 pub(crate) fn shorten_page(folder: &Path) -> io::Result<()> {
     let path = folder.join("index.html");
-    let page = shorten_elements(&fs::read_to_string(&path)?, "style");
-    fs::write(&path, shorten_elements(&page, "script"))
+    let page = shorten_elements(&fs::read_to_string(&path)?, "style", shorten_style);
+    fs::write(&path, shorten_elements(&page, "script", shorten))?;
+
+    let is_program =
+        |file: &&String| file.starts_with("raftarium-ui") && Path::new(file).extension() == Some("js".as_ref());
+    for path in files(folder)?.iter().filter(is_program).map(|file| folder.join(file)) {
+        fs::write(&path, shorten(&fs::read_to_string(&path)?))?;
+    }
+    Ok(())
 }
 
-fn shorten_elements(mut html: &str, name: &str) -> String {
+fn shorten_elements(mut html: &str, name: &str, shorten: fn(&str) -> String) -> String {
     let (start, end) = (format!("<{name}>"), format!("</{name}>"));
     let mut short = String::new();
     while let Some((before, rest)) = html.split_once(&start)
@@ -23,6 +32,26 @@ fn shorten_elements(mut html: &str, name: &str) -> String {
         html = after;
     }
     short + html
+}
+
+/// Like [`shorten`], and also leaves out the line breaks and spaces that a style sheet has between its declarations.
+pub(crate) fn shorten_style(source: &str) -> String {
+    let mut short = String::new();
+    for line in shorten(source).lines() {
+        let is_property = |name: &str| name.bytes().all(|letter| letter.is_ascii_lowercase() || letter == b'-');
+        match (line.strip_suffix(" {"), line.split_once(": ")) {
+            (Some(selector), _) => short.extend([selector, "{"]),
+            (None, Some((name, value))) if is_property(name) => short.extend([name, ":", value]),
+            (None, _) if line == "}" && short.ends_with(';') => short.replace_range(short.len() - 1.., "}"),
+            (None, _) => short += line,
+        }
+
+        // A selector or a value can continue in the next line.
+        if !line.ends_with([';', ',', '{', '}']) {
+            short.push('\n');
+        }
+    }
+    short
 }
 
 /// Shortens a style sheet or a script.
@@ -56,11 +85,18 @@ mod tests {
     }
 
     #[test]
+    fn a_style_sheet_keeps_the_spaces_that_have_a_meaning() {
+        let style = "a :hover,\nb\n  c {\n  content: \"d: e\";\n  grid-template:\n    1fr\n    2fr;\n}\n";
+
+        assert_eq!(shorten_style(style), "a :hover,b\nc{content:\"d: e\";grid-template:\n1fr\n2fr}");
+    }
+
+    #[test]
     fn the_text_of_the_page_stays() {
         let page = "<p>\n  /* text */</p><style>/* One. */\n  a {}</style>\n  <style>b {}</style>";
 
         assert_eq!(
-            shorten_elements(page, "style"),
+            shorten_elements(page, "style", shorten),
             "<p>\n  /* text */</p><style>a {}\n</style>\n  <style>b {}\n</style>"
         );
     }
