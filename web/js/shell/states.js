@@ -47,7 +47,12 @@ export function addStates(view, versions) {
 
     /** @type {Record<string, string> | undefined} */
     let state;
-    Object.defineProperty(server, "state", { get: () => (state ??= stateOf(version)), set: (value) => (state = value) });
+    Object.defineProperty(server, "state", {
+      get: () => (state ??= stateOf(version)),
+      set(value) {
+        state = value;
+      },
+    });
   }
   return view;
 }
