@@ -16,6 +16,7 @@ const STYLE = `
 .figure :not(.used,.cut)>.wire{stroke:none}
 .control{display:flex;flex:1 1 100%;flex-wrap:wrap;gap:.5em .8em;align-items:center;min-width:0}
 .input{display:flex;flex:1 1 9em;flex-wrap:wrap;gap:.3em .4em;align-items:center;min-width:0}
+.chips{flex-basis:14em}
 .question{margin-right:.4em;font-weight:600}
 .control button{padding:0 .9em}
 .control .again{display:grid;flex:none;align-items:center;align-self:end;margin-left:auto}

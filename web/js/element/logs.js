@@ -131,7 +131,8 @@ function cell(server, { cells, compared, deleted, next, hasMovedBack }, index, c
   else made = make("span", comparison || next === index ? { class: "cell vacant" } : {});
 
   if (comparison) made.classList.add("compared");
-  if (comparison && deleted) made.append(make("em", { class: "sign" }, comparison.isEqual ? "=" : "≠"));
+  // After a conflict, this cell already has the leader's entry, which doesn't differ.
+  if (comparison && deleted && !(entry && gone)) made.append(make("em", { class: "sign" }, comparison.isEqual ? "=" : "≠"));
   if (next === index) made.classList.add("pinned");
   if (next === index) made.append(make("em", { class: hasMovedBack ? "next back" : "next" }));
   return made;

@@ -41,7 +41,7 @@ export function createRing(picture, act, { margin = 0 } = {}) {
     servers = Array.from({ length: count }, (_, place) => {
       const angle = (2 * Math.PI * place) / count;
       const at = [WIDTH / 2 + around * Math.sin(angle), edge + around * (1 - Math.cos(angle))];
-      const timer = make("circle", { class: "timer", r: radius + 6, pathLength: 1, transform: "rotate(-90)" });
+      const timer = make("circle", { class: "timer", part: "timer", r: radius + 6, pathLength: 1, transform: "rotate(-90)" });
       const votes = make("circle", { class: "votes", r: radius, transform: "rotate(-90)" });
       const majority = make("path", { class: "majority", d: `M0 ${7 - radius}v-14` });
       const name = make("text");

@@ -171,9 +171,12 @@ export class Stage {
     const drawn = names ? null : client;
     const words = new Map(messages.map(({ packet, text }) => [packet, text]));
     const isDrawn = (/** @type {{ type: string, id: number }} */ { type, id }) => type === "server" || id === drawn?.id;
+    // A rejection that doesn't bring the leader a higher term is the answer to a consistency check.
+    const isMismatch = (/** @type {any} */ { kind, to, term }) => kind.type === "appendReply" && !kind.accepted && term <= view.servers[to.id - 1].term;
+    const hidesProgress = this.#options.hide?.includes("progress");
     const packets = view.packets
       .filter((/** @type {any} */ { id, from, to }) => words.has(id) && isDrawn(from) && isDrawn(to))
-      .map((/** @type {any} */ packet) => ({ ...packet, word: words.get(packet.id) }));
+      .map((/** @type {any} */ packet) => ({ ...packet, word: hidesProgress && isMismatch(packet) ? null : words.get(packet.id) }));
 
     const regions = joint?.map((servers, place) => ({ servers, name: label(place ? "new_members" : "old_members") }));
     // A caption tells of a success itself, and may be about something else by now.
@@ -185,7 +188,7 @@ export class Stage {
     const { shown, changed, beat } = player;
     // A whiteboard has its own columns, and its answers are its marks.
     const marks = shown ? { rows: logs?.rows.map(({ data }) => ({ data })) } : { ...logs };
-    if (this.#options.hide?.includes("progress")) marks.rows = marks.rows?.map((row) => ({ ...row, next: undefined, remark: undefined }));
+    if (this.#options.hide?.includes("progress")) marks.rows = marks.rows?.map((row) => ({ ...row, next: undefined, compared: [], remark: undefined }));
     drawLogs(this.#logs, this.view, { ...shown, ...marks, ...(!parts.has("logs") && { indexes: [] }) });
     // The whiteboard's answers don't cover a run that the visitor has changed.
     if (!changed && parts.has("logs")) shown?.annotate(this.#logs, player.rests ? beat : beat - 1);

@@ -45,6 +45,12 @@ export function drawStill(element, style) {
   const frame = document.createElementNS(SVG, "foreignObject");
   frame.append(host);
 
+  // When WebKit shrinks a picture, it leaves the positioned parts of a foreign object at their full size. These two scales cancel
+  // each other in other browsers, and WebKit applies only the second.
+  const scale = `min(1,100vw / ${width}px)`;
+  frame.setAttribute("style", `transform:scale(calc(1 / ${scale}))`);
+  host.setAttribute("style", `${host.getAttribute("style")}transform-origin:0 0;transform:scale(${scale})`);
+
   const picture = document.createElementNS(SVG, "svg");
   picture.append(title, sheet, frame);
   picture.setAttribute("viewBox", `0 0 ${width} ${height}`);

@@ -26,7 +26,7 @@ export const STYLE = `
 .t8{--term:#e01fe0;--edge:light-dark(#c81fd0,#ee55ee);--deep:light-dark(#a300b0,#f56bf5)}
 p{margin:0}
 ::slotted(img){max-width:100%;min-height:0;object-fit:contain}
-@media print{slot.still{display:contents!important}.still+div{display:none}}
+@media print{slot.still{display:contents!important}.still+div{display:none!important}}
 .sourced::slotted(pre){display:none!important}
 [role=alert],.unread{color:var(--bad);overflow-wrap:anywhere}
 .say{display:grid;line-height:1.3}
@@ -180,7 +180,7 @@ s{justify-self:start;box-sizing:border-box;max-width:100%;overflow:hidden;paddin
 :is(.is-chosen,.figure) .remark{display:block;min-height:1.3em}
 :is(.is-chosen,.figure) .logs .legend{min-height:2.2em;align-content:start}
 .is-chosen .logs .legend{margin-top:.4em}
-:host([hide~=terms]) :is(.named i,:not(.crashed)>.label),:host([hide~=titles]) :is(.title,.row b small),:host([hide~=legend]) .legend,:host([hide~=progress]) [data-mark=known],:host([hide~=progress]) .known:after{display:none}
+:host([hide~=terms]) :is(.named i,:not(.crashed)>.label),:host([hide~=titles]) :is(.title,.row b small),:host([hide~=legend]) .legend,:host([hide~=progress]) :is([data-mark=known],[data-mark=unsaved]),:host([hide~=progress]) .known:after{display:none}
 :host([hide~=terms]) :not(.crashed)>.disc~text{translate:0 7px}
 .loss{color:var(--bad);font-weight:600}
 .doomed,.cell.deleted,.key.deleted{background-image:linear-gradient(to top left,#0000 calc(50% - 1.2px),var(--dim),#0000 calc(50% + 1.2px))}

@@ -30,7 +30,9 @@ export function commandOf({ index, term, op, membership, command }, label = engl
 // Returns the word between the name and the term of a server. An ordinary follower has none.
 export function titleOf(server, view, label) {
   if (server.role !== "follower") return server.role ? roleLabel(label, standingOf(server, view)) : "";
-  const { voters, outgoing, learners } = (findLeader(view) ?? server).membership;
-  if ([...voters, ...outgoing].includes(server.id)) return "";
-  return label(learners.includes(server.id) ? "learner" : "no_member");
+  // If a rule is broken, two leaders of one term can have different members.
+  const leaders = view.servers.filter((other) => standingOf(other, view) === "leader");
+  const lists = (leaders.length > 0 ? leaders : [server]).map(({ membership }) => membership);
+  if (lists.some(({ voters, outgoing }) => [...voters, ...outgoing].includes(server.id))) return "";
+  return label(lists.some(({ learners }) => learners.includes(server.id)) ? "learner" : "no_member");
 }
