@@ -137,6 +137,18 @@ describe("in Firefox", { skip: !process.env.CI && lacksFirefox }, () => {
     await shows(page, "could not start");
   });
 
+  test("Read: all figures come alive, and a switch plays its run", async (t) => {
+    const { page, exceptions } = await open(t, "read/#terms");
+    await page.waitForFunction(() => [...document.querySelectorAll("raft-cluster")].every((cluster) => cluster.simulation));
+
+    await page.locator("#run-terms raft-cluster >>> [role=switch]").click();
+    await page.waitForFunction(() => {
+      const { playing, shadowRoot } = document.querySelector("#run-terms raft-cluster");
+      return !playing && shadowRoot.querySelector("[role=status]").textContent.includes("steps down");
+    });
+    assert.deepEqual(exceptions, []);
+  });
+
   test("Whiteboard: a worker answers, and the library draws an answer", async (t) => {
     const { page, exceptions } = await open(t, "#whiteboard");
     await shows(page, "can win");

@@ -9,7 +9,7 @@ import { watchProblems } from "./harness.mjs";
 const TIMEOUT = 120_000;
 
 /**
- * Opens the four places of the page at `url`, and lets each of them load its own files.
+ * Opens the four places of the page at `url` and its article, and lets each of them load its own files.
  *
  * @param {import("playwright-core").BrowserContext} context
  * @param {string} url
@@ -36,6 +36,9 @@ export async function openFourPlaces(context, url) {
   await page.goto(`${url}build/`);
   await page.getByRole("button", { name: "Run the tests", exact: true }).click();
   await page.getByRole("group", { name: "Verdict" }).locator("h2.bad").waitFor();
+
+  await page.goto(`${url}read/#one-server`);
+  await page.locator("#run-one-server").getByRole("button", { name: "Crash S1" }).waitFor();
 
   assert.deepEqual(problems, []);
   await page.close();

@@ -36,6 +36,40 @@ describe("in WebKit", { skip: !process.env.CI && lacksWebKit }, () => {
     assert.ok(await browser.evaluate(isPainted));
   });
 
+  test("Read: all figures come alive, and a switch plays its run", async () => {
+    await browser.open(`${host.url}read/#terms`);
+    await eventually("all figures are live", () => browser.evaluate(() => [...document.querySelectorAll("raft-cluster")].every((cluster) => cluster.simulation)));
+
+    await browser.evaluate(() => {
+      const cluster = document.querySelector("#run-terms raft-cluster");
+      cluster.scrollIntoView();
+      cluster.shadowRoot.querySelector("[role=switch]").click();
+    });
+    const isOver = () => {
+      const { playing, shadowRoot } = document.querySelector("#run-terms raft-cluster");
+      return !playing && shadowRoot.querySelector("[role=status]").textContent.includes("steps down");
+    };
+    await eventually("the figure rests at its outcome", () => browser.evaluate(isOver));
+  });
+
+  test("Read: a still picture shrinks as a whole", async () => {
+    await browser.open(`${host.url}read/`);
+    const measure = async () => {
+      const image = Object.assign(new Image(), { src: "stills/en/proof.svg" });
+      await image.decode();
+      const [width, height] = [image.width / 2, image.height / 2];
+      const draw = (source, scale) => {
+        const canvas = Object.assign(document.createElement("canvas"), { width: width * scale, height: height * scale });
+        canvas.getContext("2d").drawImage(source, 0, 0, canvas.width, canvas.height);
+        return canvas;
+      };
+      const [one, other] = [draw(image, 1), draw(draw(image, 2), 1)].map((canvas) => canvas.getContext("2d").getImageData(0, 0, width, height).data);
+      return one.filter((value, place) => Math.abs(value - other[place]) > 40).length / one.length;
+    };
+    const share = await browser.evaluate(measure);
+    assert.ok(share < 0.01, `${share} of the picture differs`);
+  });
+
   test("Build: the tests of the first step run", async () => {
     await browser.open(`${host.url}build/`);
     await browser.shows("Call an election");

@@ -17,7 +17,7 @@ const PARTS = {
 };
 
 /** Whether the lab works without this file. It loads for offline use, or at a person's request. The name has forward slashes. */
-export const isLater = (name) => /(^|\/)(build|code|readers|questions|lessons|scenarios|mistakes|attacks|tour|rules|outages|icons)\/|(^|\/)(worker\.js|sitemap\.xml|museum\.md|LICENSES?\.txt|raftarium\.tgz|raft-cluster\.js|element\.png)$/.test(name);
+export const isLater = (name) => /(^|\/)(build|code|read|readers|questions|lessons|scenarios|mistakes|attacks|tour|rules|outages|icons)\/|(^|\/)(worker\.js|sitemap\.xml|museum\.md|LICENSES?\.txt|raftarium\.tgz|raft-cluster\.js|element\.png)$/.test(name);
 
 const gzip = (bytes) => gzipSync(bytes).length;
 

@@ -2,6 +2,7 @@
 //!
 //! All tests are in one program, because linking takes longer than compiling. They also share all cores.
 
+mod article;
 mod beats;
 mod course;
 mod determinism;

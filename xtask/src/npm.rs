@@ -82,9 +82,14 @@ fn build(tools: &Tools, profile: Profile) -> Result<()> {
     process::run(Command::new("node").args(["web/pack/pack.mjs", tarballs(profile)]))
 }
 
-/// Compiles the crate `package`, and writes `output.js`, `output.d.ts`, `output_bg.wasm` and `output_inline.js`, which
-/// contains the wasm. package.json lists the files that belong to the package.
-fn generate(tools: &Tools, profile: Profile, package: &str, output: &str) -> Result<()> {
+/// Builds only the simulator of the package, with the profile of `cargo xtask serve`, and returns its folder. This needs no Node.
+pub(crate) fn build_simulator(tools: &Tools) -> Result<PathBuf> {
+    compile(tools, Profile::Debug, GENERATED, "target/simulator/raftarium")?;
+    Ok(workspace::root().join("target/simulator"))
+}
+
+/// Compiles the crate `package`, and writes `output.js`, `output.d.ts` and `output_bg.wasm`.
+fn compile(tools: &Tools, profile: Profile, package: &str, output: &str) -> Result<()> {
     let (folder, name) = output.rsplit_once('/').expect("the output is in a folder");
     let mut cargo = tools.wasm_command("cargo")?;
     cargo.args(["rustc", "--package", package, "--lib", "--target", WASM, "--profile", profile.name()]);
@@ -105,7 +110,14 @@ fn generate(tools: &Tools, profile: Profile, package: &str, output: &str) -> Res
                 .join(package.replace('-', "_"))
                 .with_extension("wasm"),
         );
-    process::run(&mut bindgen)?;
+    process::run(&mut bindgen)
+}
+
+/// Like [`compile`], but finishes the files for the package, and adds `output_inline.js`, which contains the wasm.
+/// package.json lists the files that belong to the package.
+fn generate(tools: &Tools, profile: Profile, package: &str, output: &str) -> Result<()> {
+    compile(tools, profile, package, output)?;
+
     // The types for loading need those of the DOM. Only the entry points load the wasm.
     let types = workspace::root().join(format!("{output}.d.ts"));
     let text = fs::read_to_string(&types).map_err(Error::file("reading the generated types"))?;

@@ -14,6 +14,9 @@ use crate::{fresh, npm, process, say, workspace};
 /// The ports to try if the user names none. The first one is Trunk's default.
 const PORTS: std::ops::Range<u16> = 8080..8100;
 
+/// The variable that tells `web/finish` the folder of the simulator for the article's figures.
+const SIMULATOR: &str = "RAFTARIUM_SIMULATOR";
+
 /// Builds the page, and serves it until interrupted.
 pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
     let mut tools = Tools::open()?;
@@ -45,6 +48,7 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
     say::note(format_args!(
         "building the page (a few minutes the first time, then seconds). Open http://127.0.0.1:{port}/, and press Ctrl-C to stop"
     ));
+    trunk.env(SIMULATOR, npm::build_simulator(&tools)?);
     process::become_program(&mut trunk)
 }
 
@@ -69,8 +73,8 @@ pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()
     let settings = (&options.public_url, tools.omits_public_address());
     let mut build = || {
         say::note("building the page and the npm package, some minutes");
-        process::run(&mut trunk)?;
         let tarball = npm::pack(tools, Profile::Release)?;
+        process::run(trunk.env(SIMULATOR, workspace::root().join(npm::PACKAGE).join("pkg")))?;
         let site = output_folder(&options.trunk_arguments);
         process::run(Command::new("node").arg("web/pack/downloads.mjs").arg(tarball).arg(site))
     };
@@ -99,7 +103,9 @@ pub(crate) fn build_for_tests(tools: &mut Tools) -> Result<()> {
     tools.need_site_tools(Profile::Debug)?;
     let mut trunk = tools.wasm_command("trunk")?;
     trunk.args(["build", "--skip-version-check", "--dist", folder(Profile::Debug)]);
-    fresh::unless_fresh("debug page", (), &[folder(Profile::Debug)], || process::run(&mut trunk))
+    fresh::unless_fresh("debug page", (), &[folder(Profile::Debug)], || {
+        process::run(trunk.env(SIMULATOR, npm::build_simulator(tools)?))
+    })
 }
 
 /// Returns the folder of the built page, inside the workspace.

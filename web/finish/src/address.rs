@@ -37,6 +37,11 @@ fn parse(value: &str, setting: &str) -> io::Result<String> {
     Ok(format!("{}/", folder.trim_end_matches('/')))
 }
 
+/// Returns the module from which the npm package reads the public address.
+pub(crate) fn address_module(address: &str) -> io::Result<String> {
+    Ok(format!("/** @type {{string}} */\nexport const address = {};\n", serde_json::to_string(address)?))
+}
+
 /// Writes the public address into the page in `folder` and into "Build", which read it when they make a link.
 pub(crate) fn add_to_pages(folder: &Path, address: &str) -> io::Result<()> {
     if address.is_empty() {

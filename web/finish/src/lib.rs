@@ -1,7 +1,8 @@
-//! Finishes the page that Trunk has built: adds "Build", the library, the public address and the licence notices, and makes the
-//! page work offline. The npm package gets its address and its notices here, too.
+//! Finishes the page that Trunk has built: adds "Build", the library, the article, the public address and the licence notices, and
+//! makes the page work offline. The npm package gets its address and its notices here, too.
 
 mod address;
+mod article;
 mod comments;
 mod files;
 mod header;
@@ -19,6 +20,7 @@ mod store;
 use std::path::Path;
 use std::{fs, io};
 
+pub use article::chapter_list;
 pub use library::list;
 pub use questions::question_list;
 
@@ -60,6 +62,7 @@ pub fn finish(folder: &Path, profile: Profile) -> io::Result<()> {
     previews::add_previews(folder, &address)?;
     questions::add_questions(folder, &address)?;
     reading::add_guide(folder)?;
+    article::add_article(folder, &address)?;
     comments::shorten_page(folder)?;
     progress::add_size_of_program(folder)?;
     address::add_to_pages(folder, &address)?;
@@ -68,7 +71,7 @@ pub fn finish(folder: &Path, profile: Profile) -> io::Result<()> {
     let notices = notices::notices(&[&["raftarium-ui"][..], &PACKAGE_MODULES].concat())?;
     fs::write(folder.join("LICENSES.txt"), format!("{OTHER_NOTICES}\n\n{notices}"))?;
 
-    offline::add_service_worker(folder)
+    offline::add_service_workers(folder)
 }
 
 /// Checks the public address, so that a mistake in it stops a build at its start.
@@ -87,9 +90,7 @@ pub fn check_address() -> io::Result<()> {
 /// If a file cannot be read or written, or if the public address is invalid.
 pub fn finish_package() -> io::Result<()> {
     let folder = files::repository().join("web/js");
-    let address = serde_json::to_string(&address::public_address()?)?;
-
     fs::create_dir_all(folder.join("pkg"))?;
-    fs::write(folder.join("pkg/address.js"), format!("/** @type {{string}} */\nexport const address = {address};\n"))?;
+    fs::write(folder.join("pkg/address.js"), address::address_module(&address::public_address()?)?)?;
     fs::write(folder.join("LICENSES.txt"), notices::notices(&PACKAGE_MODULES)?)
 }

@@ -1,8 +1,9 @@
-//! Writes the service worker, and the scripts that register it.
+//! Writes the service workers, and the scripts that register them.
 
 use std::path::Path;
 use std::{fs, io};
 
+use crate::article;
 use crate::files::{files, fingerprint, replace_in, source};
 use crate::questions::is_plain_copy;
 
@@ -16,31 +17,43 @@ const REGISTER: &str = "offline.js";
 const RELOADS: &str = "trunk/ws";
 
 /// A page that a visitor can open first.
-struct Entrance {
-    file: &'static str,
-    /// The folder of the whole page, seen from this file.
+struct Entrance<'a> {
+    file: &'a str,
+    /// The folder of the service worker, seen from this file.
     root: &'static str,
     /// The event after which more downloads delay nothing.
     started: &'static str,
 }
 
-const ENTRANCES: [Entrance; 2] = [
+const ENTRANCES: [Entrance<'static>; 2] = [
     Entrance { file: "index.html", root: "./", started: "TrunkApplicationStarted" },
     Entrance { file: "build/index.html", root: "../", started: "load" },
 ];
 
-/// Makes the page in `folder` work offline, unless `trunk serve` has built it.
-pub(crate) fn add_service_worker(folder: &Path) -> io::Result<()> {
+/// Makes the site in `folder` work offline, unless `trunk serve` has built it.
+///
+/// The page and the article each have their own simulator, and many visitors need only one of them. So each has its own worker.
+pub(crate) fn add_service_workers(folder: &Path) -> io::Result<()> {
+    let read = folder.join(article::FOLDER);
     if fs::read_to_string(folder.join("index.html"))?.contains(RELOADS) {
-        return fs::write(folder.join("worker.js"), source(RETIRE)?);
+        return [folder, &read].iter().try_for_each(|root| fs::write(root.join("worker.js"), source(RETIRE)?));
     }
 
     // Only other programs show the pictures of links, and the program has the answers of the plain pages in one file.
-    let mut files = files(folder)?;
-    files.retain(|file| !file.ends_with("preview.png") && !is_plain_copy(file));
-    let version = fingerprint(folder, &files)?;
+    let mut stored = files(folder)?;
+    let is_article = |file: &str| Path::new(file).starts_with(article::FOLDER);
+    stored.retain(|file| !file.ends_with("preview.png") && !is_plain_copy(file) && !is_article(file));
+    add_service_worker(folder, &stored, &ENTRANCES)?;
 
-    for Entrance { file, root, started } in ENTRANCES {
+    let pages = Vec::from_iter(article::pages());
+    let entrances = Vec::from_iter(pages.iter().map(|file| Entrance { file, root: "./", started: "load" }));
+    add_service_worker(&read, &files(&read)?, &entrances)
+}
+
+/// Writes a worker that stores these `files` of `folder`, and lets the `entrances` register it.
+fn add_service_worker(folder: &Path, files: &[String], entrances: &[Entrance<'_>]) -> io::Result<()> {
+    let version = fingerprint(folder, files)?;
+    for Entrance { file, root, started } in entrances {
         let script = fill(&fill(&fill(&source(REGISTER)?, "VERSION", &version), "ROOT", root), "STARTED", started);
         replace_in(&folder.join(file), "</head>", &format!("<script>\n{script}</script>\n</head>"))?;
     }
@@ -61,16 +74,18 @@ fn fill(script: &str, placeholder: &str, value: &str) -> String {
 mod tests {
     use super::*;
 
-    /// Returns the page, "Build" and the service worker, after a build whose page has this `body`.
-    fn finished(body: &str) -> [String; 3] {
+    /// Returns the page, "Build", their service worker, the article and its worker, after a build whose pages have this `body`.
+    fn finished(body: &str) -> [String; 5] {
         let folder = tempfile::tempdir().expect("a new folder");
         fs::create_dir_all(folder.path().join("build/.hidden")).expect("a new folder");
-        for file in ["index.html", "build/index.html", "build/a.js", "build/.DS_Store", "build/.hidden/b.js"] {
+        fs::create_dir_all(folder.path().join("read")).expect("a new folder");
+        let page = ["index.html", "build/index.html", "build/a.js", "build/.DS_Store", "build/.hidden/b.js"];
+        for file in page.into_iter().chain(["read/index.html", "read/zh-Hans.html"]) {
             fs::write(folder.path().join(file), format!("<head></head>{body}")).expect("a new file");
         }
 
-        add_service_worker(folder.path()).expect("written");
-        ["index.html", "build/index.html", "worker.js"]
+        add_service_workers(folder.path()).expect("written");
+        ["index.html", "build/index.html", "worker.js", "read/index.html", "read/worker.js"]
             .map(|file| fs::read_to_string(folder.path().join(file)).unwrap())
     }
 
@@ -80,16 +95,23 @@ mod tests {
 
     #[test]
     fn the_worker_lists_all_visible_files_and_has_the_version_of_the_pages() {
-        let [page, build, worker] = finished("one");
+        let [page, build, worker, ..] = finished("one");
         assert!(worker.contains(r#"const FILES = ["./build/a.js","./build/","./"];"#), "{worker}");
         assert_eq!([version(&page), version(&build)], [version(&worker); 2]);
         assert_ne!(version(&finished("two")[2]), version(&worker));
     }
 
     #[test]
+    fn the_article_has_its_own_worker() {
+        let [.., article, worker] = finished("one");
+        assert!(worker.contains(r#"const FILES = ["./","./zh-Hans.html"];"#), "{worker}");
+        assert_eq!(version(&article), version(&worker));
+    }
+
+    #[test]
     fn a_served_page_stores_nothing_and_removes_a_stored_release() {
-        let [page, build, worker] = finished(RELOADS);
-        assert!(!page.contains("serviceWorker") && !build.contains("serviceWorker"));
-        assert_eq!(worker, source(RETIRE).expect("a script"));
+        let [page, build, worker, article, its_worker] = finished(RELOADS);
+        assert!([page, build, article].iter().all(|page| !page.contains("serviceWorker")));
+        assert_eq!([worker, its_worker], [RETIRE; 2].map(|file| source(file).expect("a script")));
     }
 }

@@ -13,6 +13,7 @@ use html_escape::encode_double_quoted_attribute as escape_html;
 use serde_json::{Map, Value, json};
 
 use self::pages::Site;
+use crate::article;
 use crate::files::{files, repository, source};
 
 const FOLDER: &str = "questions";
@@ -75,7 +76,7 @@ fn publish(root: &Path, groups: &[Value], address: &str) -> io::Result<()> {
     fs::write(folder.join("index.json"), serde_json::to_string(groups)?)?;
     fs::write(folder.join("index.html"), site.index_page())?;
 
-    let mut paths = vec![String::new(), format!("{FOLDER}/")];
+    let mut paths = vec![String::new(), format!("{}/", article::FOLDER), format!("{FOLDER}/")];
     let mut figures = Map::new();
     for entry in site.entries() {
         let id = entry["id"].as_str().unwrap_or_default();

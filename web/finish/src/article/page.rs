@@ -1,0 +1,117 @@
+//! The page around the article's text: its head, its table of contents, and its ways into the course.
+
+use std::fmt::Write;
+use std::io;
+
+use html_escape::{encode_double_quoted_attribute as escape_attribute, encode_text_minimal as escape_text};
+use serde_json::Value;
+
+use super::edition::{Edition, page_of};
+use super::text::Text;
+use super::{FOLDER, Figures, sources};
+use crate::comments::shorten_style;
+use crate::files::{read_json, source};
+use crate::header::header;
+
+/// Returns the page of `edition`, which links to the other `editions`. `address` is the public address, or empty.
+pub(super) fn render(edition: &Edition, editions: &[Edition], figures: Figures, address: &str) -> io::Result<String> {
+    let mut parts = Text::new(edition, figures)?.parts().into_iter();
+    let introduction = parts.next().unwrap_or_default();
+    let list = read_json(&sources().join("chapters.json"))?;
+    let (mut contents, mut chapters) = (String::new(), String::new());
+    for (position, (heading, text)) in edition.chapters().zip(parts).enumerate() {
+        _ = writeln!(contents, "<li><a href=\"#{}\">{}</a></li>", heading.id, escape_text(&heading.title));
+        _ = writeln!(chapters, "<section>\n{text}{}</section>", ways_on(edition, &list[position]["lessons"]));
+    }
+
+    let (mut other_languages, mut alternates) = (String::new(), String::new());
+    for other in editions.iter().filter(|other| other.language != edition.language) {
+        let (language, path) = (other.language, path_of(other));
+        _ = write!(
+            other_languages,
+            r#"<a href="./{path}" lang="{language}" hreflang="{language}">{}</a>"#,
+            other.name()
+        );
+        _ = write!(alternates, r#"<link rel="alternate" hreflang="{language}" href="./{path}">"#);
+    }
+
+    let word = |key| edition.word(key);
+    let (script, notes) = match figures {
+        Figures::Live => (
+            r#"<script type="module" src="article.js"></script>"#,
+            format!(
+                r#"<noscript><p class="note">{}</p></noscript><p class="note" id="failure" role="status" hidden>{}</p>"#,
+                word("needs_scripts"),
+                word("needs_reload")
+            ),
+        ),
+        Figures::Still => ("", format!(r#"<p class="note">{}</p>"#, word("needs_build"))),
+    };
+    let translated =
+        if edition.is_translation() { format!(r#"<p class="note">{}</p>"#, word("translated")) } else { String::new() };
+    let address = escape_attribute(address);
+    let canonical = match &*address {
+        "" => String::new(),
+        address => format!(r#"<link rel="canonical" href="{address}{FOLDER}/{}">"#, path_of(edition)),
+    };
+
+    let title = escape_attribute(edition.headings.first().map_or("", |heading| &heading.title));
+    let (language, description, contents_title) = (edition.language, word("description"), word("contents"));
+    let style = shorten_style(&(source("styles/plain-page.css")? + &source("styles/article.css")?));
+    let header = header("Read", &other_languages);
+    Ok(format!(
+        r#"<!doctype html>
+<html lang="{language}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>{title} · Raftarium</title>
+<meta name="description" content="{description}">
+<meta property="og:title" content="{title}">
+<meta property="og:description" content="{description}">
+<meta property="og:image" content="{address}questions/preview.png">
+<meta name="twitter:card" content="summary_large_image">
+{canonical}{alternates}
+<link rel="icon" href="icon.svg" type="image/svg+xml">
+<link rel="preload" href="inter.woff2" as="font" type="font/woff2" crossorigin>
+<style>
+{style}</style>
+{script}
+</head>
+<body>
+{header}
+<main>
+<div class="introduction">
+{introduction}{translated}{notes}
+</div>
+<nav class="contents" aria-label="{contents_title}">
+<ol>
+{contents}</ol>
+</nav>
+{chapters}</main>
+</body>
+</html>
+"#
+    ))
+}
+
+/// Returns the address of an edition within the article's folder.
+fn path_of(edition: &Edition) -> String {
+    if edition.is_translation() { page_of(edition.language) } else { String::new() }
+}
+
+/// Returns the links from the end of a chapter to its `lessons`. The last chapter has none, and leads to the whole product.
+fn ways_on(edition: &Edition, lessons: &Value) -> String {
+    let link = |address: &str, words: &str| format!("<a href=\"../{address}\">{words}</a>");
+    let to_lesson = |number: &Value| {
+        link(&format!("#lesson={number}"), &edition.word("lesson").replace("{number}", &number.to_string()))
+    };
+
+    let lessons = Vec::from_iter(lessons.as_array().into_iter().flatten().map(to_lesson));
+    if lessons.is_empty() {
+        let places = [("#learn", "to_course"), ("#lab", "to_lab"), ("code/", "to_code")];
+        let links = places.map(|(address, key)| link(address, &edition.word(key)));
+        return format!("<p class=\"onward\">{}</p>\n", links.join("\n"));
+    }
+    format!("<p class=\"course\">{} {}</p>\n", edition.word("course"), lessons.join(" · "))
+}

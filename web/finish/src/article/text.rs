@@ -1,0 +1,184 @@
+//! Turns the article's Markdown into HTML, chapter by chapter.
+//!
+//! The Markdown has only forms that also read well in a repository:
+//!
+//! - A paragraph with a still picture, and a caption in italics below it, is a figure.
+//! - A block quote is a rule. Before the first chapter, it is a note that only readers of the repository need.
+//! - A write such as `x=2` gets the colour that its entry has in the chapter's figures, and "term 2" the colour of that term.
+
+use std::fmt::Write;
+use std::io;
+
+use html_escape::{encode_double_quoted_attribute as escape_attribute, encode_text_minimal as escape_text};
+use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd, html};
+use serde_json::Value;
+
+use super::edition::{Edition, anchor_of};
+use super::{Figures, sources};
+use crate::files::read_json;
+
+/// The widest window, in `em`, that gets the narrow figures. `article.css` has the same number.
+const NARROW_MAX: &str = "39.99em";
+
+pub(super) struct Text<'a> {
+    edition: &'a Edition,
+    figures: Figures,
+    /// The attributes and the heights of each figure.
+    looks: Value,
+    /// What the script that draws the stills has found in the run of each figure.
+    runs: Value,
+}
+
+impl<'a> Text<'a> {
+    pub(super) fn new(edition: &'a Edition, figures: Figures) -> io::Result<Self> {
+        let (looks, runs) =
+            (read_json(&sources().join("figures.json"))?, read_json(&sources().join("stills/runs.json"))?);
+        Ok(Self { edition, figures, looks, runs })
+    }
+
+    /// Returns the introduction, and then each chapter.
+    pub(super) fn parts(&self) -> Vec<String> {
+        let is_chapter =
+            |event: &Event<'_>| matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }));
+        let events = Vec::from_iter(self.edition.events());
+        let mut parts = events.chunk_by(|_, next| !is_chapter(next));
+
+        let mut introduction = parts.next().unwrap_or_default().to_vec();
+        let note = introduction.iter().position(|event| matches!(event, Event::Start(Tag::BlockQuote(_))));
+        introduction.truncate(note.unwrap_or(usize::MAX));
+        [&introduction[..]].into_iter().chain(parts).map(|part| self.render(part)).collect()
+    }
+
+    fn render(&self, part: &[Event<'_>]) -> String {
+        let names = Vec::from_iter(part.iter().filter_map(figure_name));
+        let mut rendered = Vec::new();
+        let mut rest = part;
+        while let [event, after @ ..] = rest {
+            let until = |end: TagEnd| after.iter().position(|it| *it == Event::End(end)).unwrap_or(after.len());
+            let (replacement, skipped) = match (event, after) {
+                (Event::Start(Tag::Paragraph), [image, ..]) if let Some(name) = figure_name(image) => {
+                    let length = until(TagEnd::Paragraph);
+                    (Event::Html(self.figure(name, &after[..length], &names).into()), length + 1)
+                }
+                (Event::Start(Tag::Heading { level, .. }), [Event::Text(title), ..]) => {
+                    (Event::Html(self.heading(*level, title).into()), until(TagEnd::Heading(*level)) + 1)
+                }
+                _ => (self.inline(event, &names), 0),
+            };
+            rendered.push(replacement);
+            rest = &after[skipped..];
+        }
+
+        let mut text = String::new();
+        html::push_html(&mut text, rendered.into_iter());
+        text
+    }
+
+    /// Colours the names in the text, and leads the links between chapters to their anchors in the site.
+    fn inline<'e>(&self, event: &Event<'e>, figures: &[&str]) -> Event<'e> {
+        match event {
+            Event::Text(text) => Event::InlineHtml(mark_names(text, self.edition.before_term()).into()),
+            Event::Code(write) => {
+                let term = figures.iter().find_map(|name| self.runs[name]["terms"][&**write].as_u64()).unwrap_or(0);
+                Event::InlineHtml(format!("<code class=\"t{term}\">{}</code>", escape_text(write)).into())
+            }
+            Event::Start(Tag::Link { dest_url, .. })
+                if let Some(id) = dest_url.strip_prefix('#').and_then(|it| self.id_of(it)) =>
+            {
+                Event::InlineHtml(format!("<a href=\"#{id}\">").into())
+            }
+            other => other.clone(),
+        }
+    }
+
+    fn id_of(&self, anchor: &str) -> Option<&str> {
+        self.edition.headings.iter().find(|heading| anchor_of(&heading.title) == anchor).map(|heading| &*heading.id)
+    }
+
+    fn heading(&self, level: HeadingLevel, title: &str) -> String {
+        let (id, title) = (self.id_of(&anchor_of(title)).unwrap_or_default(), escape_text(title));
+        format!(
+            "<{level} id=\"{id}\"><a href=\"#{id}\" title=\"{}\">{title}</a></{level}>\n",
+            self.edition.word("link")
+        )
+    }
+
+    /// Returns a figure for the contents of its paragraph.
+    fn figure(&self, name: &str, paragraph: &[Event<'_>], figures: &[&str]) -> String {
+        let mut halves = paragraph.split(|event| *event == Event::End(TagEnd::Image));
+        let (image, caption) = (halves.next().unwrap_or_default(), halves.next().unwrap_or_default());
+        let words = image.iter().filter_map(|event| if let Event::Text(text) = event { Some(&**text) } else { None });
+        let alternative = escape_attribute(&words.collect::<String>()).into_owned();
+        let mut caption_html = String::new();
+        html::push_html(&mut caption_html, caption.iter().map(|event| self.inline(event, figures)));
+
+        let (language, look) = (self.edition.language, &self.looks[name]);
+        let [wide, narrow] = [&look["heights"][0], &look["heights"][1]];
+        let link = escape_attribute(self.runs[name]["link"].as_str().unwrap_or_default());
+        format!(
+            r#"<figure id="run-{name}" class="run-figure" style="--wide:{wide};--narrow:{narrow}">
+<raft-cluster{}><picture><source media="screen and (max-width: {NARROW_MAX})" srcset="stills/{language}/{name}-narrow.svg">
+<img src="stills/{language}/{name}.svg" alt="{alternative}" fetchpriority="low"></picture></raft-cluster>
+<figcaption><span>{caption_html}</span> <a href="../{link}">{}</a></figcaption>
+</figure>
+"#,
+            self.attributes(name),
+            self.edition.word("lab"),
+        )
+    }
+
+    fn attributes(&self, name: &str) -> String {
+        let mut attributes = String::new();
+        if self.figures == Figures::Still {
+            return attributes;
+        }
+
+        for (key, value) in self.looks[name]["attributes"].as_object().into_iter().flatten() {
+            _ = write!(attributes, " {key}=\"{}\"", escape_attribute(value.as_str().unwrap_or_default()));
+        }
+        let folder = format!("figures/{}", self.edition.language);
+        if sources().join(format!("figures/{name}.json")).is_file() {
+            _ = write!(attributes, " lesson=\"{folder}/{name}.json\"");
+        }
+
+        // With other labels, the element leaves out the remarks that it has only in English.
+        if self.edition.is_translation() || self.looks[name]["relabelled"] == true {
+            _ = write!(attributes, " words=\"{folder}/words.json\"");
+        }
+        attributes
+    }
+}
+
+/// Returns `terms` for the start of the image `stills/en/terms.svg`.
+fn figure_name<'e>(event: &'e Event<'_>) -> Option<&'e str> {
+    let Event::Start(Tag::Image { dest_url, .. }) = event else { return None };
+    dest_url.rsplit('/').next()?.strip_suffix(".svg")
+}
+
+/// Returns a text as HTML, in which servers such as "S1" and terms such as "term 2" are marked. The figures have no
+/// number with two digits.
+pub(super) fn mark_names(text: &str, before_term: &str) -> String {
+    let text = escape_text(text);
+    let mut marked = String::new();
+    let mut rest = &*text;
+    while let Some(letter) = rest.chars().next() {
+        let is_word_start = !marked.ends_with(|last: char| last.is_ascii_alphanumeric());
+        let number_after = |start: &str| {
+            let mut after = rest.strip_prefix(start).filter(|_| is_word_start)?.chars();
+            after.next()?.to_digit(10).filter(|_| !after.next().is_some_and(|next| next.is_ascii_alphanumeric()))
+        };
+
+        let length = if let Some(term) = number_after(before_term) {
+            _ = write!(marked, "<span class=\"term t{term}\">{before_term}{term}</span>");
+            before_term.len() + 1
+        } else if let Some(server) = number_after("S") {
+            _ = write!(marked, "<span class=\"server\">S{server}</span>");
+            2
+        } else {
+            marked.push(letter);
+            letter.len_utf8()
+        };
+        rest = &rest[length..];
+    }
+    marked
+}
