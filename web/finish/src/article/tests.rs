@@ -55,6 +55,7 @@ fn a_write_has_the_colour_of_its_entry_in_the_same_chapter() {
     let chapter = |id: &str| pages[0].split("<section>").find(|it| it.contains(&format!("<h2 id=\"{id}\""))).expect(id);
     assert!(chapter("who-may-lead").contains("<code class=\"t1\">x=2</code>"));
     assert!(chapter("figure-8").contains("<code class=\"t2\">x=2</code>"));
+    assert!(chapter("why-it-is-safe").contains("<code class=\"t4\">x=4</code>"));
     assert!(pages.iter().all(|page| !page.contains("<code class=\"t0\">")));
 }
 

@@ -46,11 +46,17 @@ impl<'a> Text<'a> {
         let mut introduction = parts.next().unwrap_or_default().to_vec();
         let note = introduction.iter().position(|event| matches!(event, Event::Start(Tag::BlockQuote(_))));
         introduction.truncate(note.unwrap_or(usize::MAX));
-        [&introduction[..]].into_iter().chain(parts).map(|part| self.render(part)).collect()
+
+        // A chapter can also recall a write from an earlier figure. The nearest figure with that write gives it its colour.
+        let (mut names, mut rendered) = (Vec::new(), Vec::new());
+        for part in [&introduction[..]].into_iter().chain(parts) {
+            names.splice(..0, part.iter().filter_map(figure_name));
+            rendered.push(self.render(part, &names));
+        }
+        rendered
     }
 
-    fn render(&self, part: &[Event<'_>]) -> String {
-        let names = Vec::from_iter(part.iter().filter_map(figure_name));
+    fn render(&self, part: &[Event<'_>], names: &[&str]) -> String {
         let mut rendered = Vec::new();
         let mut rest = part;
         while let [event, after @ ..] = rest {
@@ -58,12 +64,12 @@ impl<'a> Text<'a> {
             let (replacement, skipped) = match (event, after) {
                 (Event::Start(Tag::Paragraph), [image, ..]) if let Some(name) = figure_name(image) => {
                     let length = until(TagEnd::Paragraph);
-                    (Event::Html(self.figure(name, &after[..length], &names).into()), length + 1)
+                    (Event::Html(self.figure(name, &after[..length], names).into()), length + 1)
                 }
                 (Event::Start(Tag::Heading { level, .. }), [Event::Text(title), ..]) => {
                     (Event::Html(self.heading(*level, title).into()), until(TagEnd::Heading(*level)) + 1)
                 }
-                _ => (self.inline(event, &names), 0),
+                _ => (self.inline(event, names), 0),
             };
             rendered.push(replacement);
             rest = &after[skipped..];
