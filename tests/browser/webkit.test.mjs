@@ -55,16 +55,26 @@ describe("in WebKit", { skip: !process.env.CI && lacksWebKit }, () => {
   test("Read: a still picture shrinks as a whole", async () => {
     await browser.open(`${host.url}read/`);
     const measure = async () => {
-      const image = Object.assign(new Image(), { src: "stills/en/proof.svg" });
-      await image.decode();
-      const [width, height] = [image.width / 2, image.height / 2];
-      const draw = (source, scale) => {
-        const canvas = Object.assign(document.createElement("canvas"), { width: width * scale, height: height * scale });
-        canvas.getContext("2d").drawImage(source, 0, 0, canvas.width, canvas.height);
-        return canvas;
+      const svg = await (await fetch("stills/en/proof.svg")).text();
+      const half = svg.replace(/width="(\d+)" height="(\d+)"/, (_, width, height) => `width="${width / 2}" height="${height / 2}"`);
+
+      // A canvas reveals the pixels of such a picture only if its address contains it.
+      const gridOf = async (text) => {
+        const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(text)}` });
+        await image.decode();
+        const canvas = Object.assign(document.createElement("canvas"), { width: image.width, height: image.height });
+        const context = canvas.getContext("2d");
+        context.drawImage(image, 0, 0);
+
+        // The mean colours of a grid show the layout of the picture, but not the edges of its letters.
+        const cell = Math.round(image.width / 46);
+        return Array.from({ length: 46 * 30 }, (_, place) => {
+          const { data } = context.getImageData((place % 46) * cell, Math.floor(place / 46) * cell, cell, cell);
+          return data.reduce((sum, value) => sum + value) / data.length;
+        });
       };
-      const [one, other] = [draw(image, 1), draw(draw(image, 2), 1)].map((canvas) => canvas.getContext("2d").getImageData(0, 0, width, height).data);
-      return one.filter((value, place) => Math.abs(value - other[place]) > 40).length / one.length;
+      const [one, other] = await Promise.all([svg, half].map(gridOf));
+      return one.filter((value, place) => Math.abs(value - other[place]) > 15).length / one.length;
     };
     const share = await browser.evaluate(measure);
     assert.ok(share < 0.01, `${share} of the picture differs`);
