@@ -1,10 +1,12 @@
 // Each state of each figure fits the height that the article reserves for it, and the article works offline.
 
 import assert from "node:assert/strict";
+import { globSync } from "node:fs";
+import path from "node:path";
 import { test } from "node:test";
 
 import { allLive, FIGURES, openArticle, PAGES, walk } from "./article.mjs";
-import { sharedVisit, startVisit } from "./harness.mjs";
+import { dist, sharedVisit, startVisit } from "./harness.mjs";
 
 const visit = await sharedVisit();
 
@@ -43,6 +45,11 @@ test("after a first visit, both languages work offline", async (t) => {
   await page.waitForFunction(() => navigator.serviceWorker.controller, undefined, { timeout: 120_000 });
 
   await own.stopHost();
+  const files = globSync("**/*.*", { cwd: path.join(dist, "read"), exclude: ["index.html", "worker.js"] });
+  const areStored = await page.evaluate((all) => Promise.all(all.map(async (file) => Boolean(await caches.match(file)))), files);
+  assert.ok(files.includes("zh-Hans.html"));
+  assert.deepEqual(files.filter((_, place) => !areStored[place]), []);
+
   for (const address of Object.values(PAGES)) {
     await page.goto(own.url + address);
     await allLive(page);
