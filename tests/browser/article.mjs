@@ -64,7 +64,7 @@ export async function allLive(page) {
 }
 
 /**
- * Takes a figure through all captions of all positions, and yields at each of them. The page must prefer reduced motion, so that
+ * Takes a figure from its decision through the captions of its positions, and yields at each. The page must prefer reduced motion, so that
  * each step is a jump.
  *
  * @param {import("playwright-core").Locator} cluster

@@ -44,6 +44,7 @@ export function readOptions(element) {
 
 // Returns the words of an attribute, or `undefined` if it has none or a wrong one. Adds a wrong word to `options.problem`.
 function readWords(element, name, allowed, options) {
+  // The style sheet also reads `hide`, and finds only words between spaces.
   const words = element.getAttribute(name)?.match(name === "hide" ? /\S+/g : /[^\s,]+/g) ?? undefined;
   const unknown = words?.find((word) => !allowed.includes(word));
   if (!unknown) return words;

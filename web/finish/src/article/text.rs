@@ -4,7 +4,7 @@
 //!
 //! - A paragraph with a still picture, and a caption in italics below it, is a figure.
 //! - A block quote is a rule. Before the first chapter, it is a note that only readers of the repository need.
-//! - A write such as `x=2` gets the colour that its entry has in the chapter's figures, and "term 2" the colour of that term.
+//! - A write such as `x=2` gets the colour that its entry has in the nearest figure, and "term 2" the colour of that term.
 
 use std::fmt::Write;
 use std::io;
