@@ -1,13 +1,13 @@
 //! Each stored format has a sample, and a test that opens it in CI.
 //!
-//! `docs/formats.md` names a sample for each format, and `tests/released/README.md` names the tests of each format's
-//! folder. A test opens a sample if it has its name, or a pattern that fits it, as a string.
+//! `docs/reference/formats.md` names a sample for each format, and `tests/released/README.md` names the tests of each
+//! format's folder. A test opens a sample if it has its name, or a pattern that fits it, as a string.
 
 use std::collections::BTreeMap;
 
 use super::{fits, sample, samples, text};
 
-const MANUAL: &str = "../../docs/formats.md";
+const MANUAL: &str = "../../docs/reference/formats.md";
 
 /// The cells of a row, by the headings of their columns.
 type Row<'a> = BTreeMap<&'a str, &'a str>;
@@ -36,8 +36,8 @@ fn names(cell: &str) -> Vec<&str> {
 #[test]
 fn each_stored_format_has_a_sample() {
     let manual = text(MANUAL);
-    let formats = table(&manual, "data");
-    assert!(formats.len() >= 43, "docs/formats.md has lost formats");
+    let formats = table(&manual, "format");
+    assert!(formats.len() >= 62, "docs/reference/formats.md has lost formats");
 
     for name in formats.iter().flat_map(|format| names(format["sample"])) {
         assert!(sample("data").join(name).exists(), "the sample {name} is missing");
@@ -95,13 +95,21 @@ fn a_listed_test_opens_each_sample() {
     }
 }
 
+/// Returns the releases that the manual names with a commit in parentheses, in the paragraph above its table.
+fn releases(manual: &str) -> Vec<&str> {
+    let lines = manual.lines().skip_while(|line| !line.starts_with("The releases and their commits are"));
+    let words: Vec<_> = lines.take_while(|line| !line.is_empty()).flat_map(str::split_whitespace).collect();
+    words.windows(2).filter(|pair| pair[1].starts_with("(`")).map(|pair| pair[0]).collect()
+}
+
 #[test]
 fn each_stored_format_belongs_to_a_release_or_to_this_version() {
     let manual = text(MANUAL);
-    let mut known: Vec<_> = table(&manual, "release").iter().map(|row| row["release"]).collect();
+    let mut known = releases(&manual);
     known.push(env!("CARGO_PKG_VERSION"));
 
-    for format in table(&manual, "data") {
-        assert!(known.contains(&format["since"]), "“{}” has the unknown release {}", format["data"], format["since"]);
+    for row in table(&manual, "format") {
+        let release = row["first release"];
+        assert!(known.contains(&release), "“{}” has the unknown release {release}", row["format"]);
     }
 }
