@@ -105,7 +105,7 @@ async function record(colorScheme) {
 }
 
 for (const colorScheme of /** @type {const} */ (["light", "dark"])) {
-  const [name, bytes] = [`docs/run-${colorScheme}.png`, await record(colorScheme)];
+  const [name, bytes] = [`docs/pictures/run-${colorScheme}.png`, await record(colorScheme)];
   await writeFile(new URL(`../../${name}`, import.meta.url), bytes);
   console.log(`${name}: ${Math.round(bytes.length / 1_000)} kB`);
 }
