@@ -111,7 +111,7 @@ pub(crate) fn build_for_tests(tools: &mut Tools) -> Result<()> {
 /// Returns the folder of the built page, inside the workspace.
 pub(crate) const fn folder(profile: Profile) -> &'static str {
     match profile {
-        Profile::Debug => "target/page",
+        Profile::Debug => "target/site",
         Profile::Release => "dist",
     }
 }
@@ -128,6 +128,14 @@ fn has_desktop() -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Trunk empties the page's folder, which would delete the builds of a profile with the same name.
+    #[test]
+    fn the_debug_page_is_not_in_the_folder_of_a_cargo_profile() {
+        let name = folder(Profile::Debug).trim_start_matches("target/");
+        let manifest = workspace::read("Cargo.toml").unwrap();
+        assert!(!manifest.contains(&format!("[profile.{name}]")) && !["debug", "release"].contains(&name));
+    }
 
     #[test]
     fn the_downloads_follow_the_page_into_another_folder() {
