@@ -1,13 +1,15 @@
 // @ts-check
 // Packs `web/js` into a tarball: `node pack.mjs FOLDER`. `cargo xtask pack` runs this script after it has built the wasm.
 //
-// It packs a copy of the package, because the manifest and the README get the public address.
+// It packs a copy of the package, because the manifest and the README get the public address, and the README is the
+// repository's guide for JavaScript.
 
 import { execSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 
 import { address } from "../js/pkg/address.js";
+import { addManuals } from "./manuals.mjs";
 
 /** Stands for the public address in the README. */
 const PLACEHOLDER = "https://SITE/";
@@ -44,6 +46,7 @@ rmSync(copy, { recursive: true, force: true });
 // The build script's folder has symbolic links, which Windows may refuse to create.
 cpSync(source, copy, { recursive: true, filter: (file) => file !== path.join(source, "build") });
 
+addManuals(copy);
 completeManifest();
 if (address) completeReadme();
 

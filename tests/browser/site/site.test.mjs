@@ -63,7 +63,7 @@ async function fromGit(t) {
 test("the four places open", () => openFourPlaces(visit.context, visit.url));
 
 test("the package installs from the site without Rust, with its notices", async (t) => {
-  const [, script] = read(repository, "web/js/README.md").match(/^```sh\n(.*?)\n```/ms);
+  const [, script] = read(repository, "docs/guides/javascript.md").match(/^```sh\n(.*?)\n```/ms);
   const commands = script.replace("https://SITE/", visit.url).split("\n");
   const project = await installAndRunExample(t, [...commands, "npm ci"], pathWithoutRust);
 
