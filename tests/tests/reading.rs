@@ -1,17 +1,15 @@
-//! Checks the references of `docs/reading.md`, which leads from Figure 2 to the code and to the page, and those of the tour
-//! in `ARCHITECTURE.md`.
+//! Checks the references of `docs/reference/reading.md`, which leads from Figure 2 to the code and to the page, and
+//! those of the tour in `ARCHITECTURE.md`.
 
 use std::fs;
 
 use raftarium_sim::questions::Group;
 use raftarium_tests::{in_repository, numbered_files};
 
-/// The address of a question in the page of `cargo xtask serve`.
-const QUESTION: &str = "http://127.0.0.1:8080/#question=";
-const CODE: &str = "../core/src/";
+const CODE: &str = "../../core/src/";
 
 fn guide() -> String {
-    fs::read_to_string(in_repository("docs/reading.md")).expect("the guide")
+    fs::read_to_string(in_repository("docs/reference/reading.md")).expect("the guide")
 }
 
 /// Returns the text and the target of each link.
@@ -21,6 +19,16 @@ fn links(markdown: &str) -> impl Iterator<Item = (&str, &str)> {
         let (target, _) = markdown[at + 2..].split_once(')').expect("a link has an end");
         (text, target)
     })
+}
+
+/// Returns the ID in each address of a question, such as `term` for `#question=term`.
+fn questions(row: &str) -> impl Iterator<Item = &str> {
+    row.split('`').filter_map(|code| code.strip_prefix("#question="))
+}
+
+/// Returns the rows of the guide's tables, without their headings.
+fn rows(guide: &str) -> impl Iterator<Item = &str> {
+    guide.lines().filter(|line| line.starts_with("| ") && !line.starts_with("| the paper"))
 }
 
 /// Whether `source` defines a function, a type, a field or a module with this name.
@@ -37,7 +45,7 @@ fn defines(source: &str, name: &str) -> bool {
 fn each_name_is_defined_in_its_linked_file() {
     let guide = guide();
     for (text, target) in links(&guide).filter(|(_, target)| target.starts_with(CODE)) {
-        let source = fs::read_to_string(in_repository("docs").join(target)).expect(target);
+        let source = fs::read_to_string(in_repository("docs/reference").join(target)).expect(target);
         assert!(defines(&source, text.trim_matches('`')), "{target} doesn't define {text}");
     }
     assert!(!defines("// fn gone() {}\nself.gone();", "gone"));
@@ -50,7 +58,7 @@ fn each_linked_question_has_a_run() {
         Vec::from_iter(groups.flat_map(|(name, text)| serde_json::from_str::<Group>(&text).expect(&name).entries));
 
     let guide = guide();
-    for id in links(&guide).filter_map(|(_, target)| target.strip_prefix(QUESTION)) {
+    for id in rows(&guide).flat_map(questions) {
         assert!(entries.iter().any(|entry| entry.id == id && !entry.runs.is_empty()), "no question `{id}` has a run");
     }
 }
@@ -58,13 +66,12 @@ fn each_linked_question_has_a_run() {
 #[test]
 fn each_row_leads_to_the_code_and_to_the_page() {
     let guide = guide();
-    let rows = Vec::from_iter(guide.lines().filter(|line| line.starts_with("| ") && !line.starts_with("| the paper")));
+    let rows = Vec::from_iter(rows(&guide));
     assert!(!rows.is_empty());
 
     for row in rows {
-        for start in [CODE, QUESTION] {
-            assert!(links(row).any(|(_, target)| target.starts_with(start)), "no link to {start} in {row}");
-        }
+        assert!(links(row).any(|(_, target)| target.starts_with(CODE)), "no link to the code in {row}");
+        assert!(questions(row).next().is_some(), "no question in {row}");
     }
 }
 

@@ -1,4 +1,5 @@
-//! Publishes `docs/reading.md` and the source files that it links to, so that a student needs no clone to read them.
+//! Publishes `docs/reference/reading.md` and the source files that it links to, so that a student needs no clone
+//! to read them.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -10,9 +11,9 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 use crate::files::{files, repository, source};
 
 const FOLDER: &str = "code";
-/// The start of the guide's links to the page of `cargo xtask serve`, and of its links to the core.
-const LOCAL_PAGE: &str = "http://127.0.0.1:8080/";
-const CORE: &str = "../core/src/";
+/// The start of a question's address in the page, and of the guide's links to the core.
+const QUESTION: &str = "#question=";
+const CORE: &str = "../../core/src/";
 
 /// Adds the guide and the protocol's source files to the page in `root`.
 pub(crate) fn add_guide(root: &Path) -> io::Result<()> {
@@ -28,7 +29,7 @@ pub(crate) fn add_guide(root: &Path) -> io::Result<()> {
         _ = writeln!(list, "<li><a href=\"{}\">{file}</a></li>", page_of(file));
     }
 
-    let guide = guide_as_html(&fs::read_to_string(repository().join("docs/reading.md"))?);
+    let guide = guide_as_html(&fs::read_to_string(repository().join("docs/reference/reading.md"))?);
     let body = format!("{guide}<h2>All files</h2>\n<ul class=\"files\">\n{list}</ul>");
     fs::write(folder.join("index.html"), document("Read the code of Raft", &style, &body))
 }
@@ -51,7 +52,8 @@ fn page_of(file: &str) -> String {
     format!("{}.html", file.trim_end_matches(".rs").replace('/', "-"))
 }
 
-/// Renders the guide. A link to the core leads to the definition that its text names.
+/// Renders the guide. A link to the core leads to the definition that its text names, and a question's
+/// address turns the text before it into a link.
 fn guide_as_html(markdown: &str) -> String {
     let mut events = Vec::from_iter(Parser::new_ext(markdown, Options::ENABLE_TABLES));
 
@@ -65,11 +67,19 @@ fn guide_as_html(markdown: &str) -> String {
     });
 
     for position in 1..events.len() {
-        let [Event::Start(Tag::Link { dest_url, .. }), text] = &mut events[position - 1..=position] else { continue };
-        if let Some(address) = dest_url.strip_prefix(LOCAL_PAGE) {
-            *dest_url = format!("../{address}").into();
-        } else if let (Some(file), Event::Code(name)) = (dest_url.strip_prefix(CORE), text) {
-            *dest_url = format!("{}#{name}", page_of(file)).into();
+        match &mut events[position - 1..=position] {
+            [Event::Start(Tag::Link { dest_url, .. }), Event::Code(name)] => {
+                if let Some(file) = dest_url.strip_prefix(CORE) {
+                    *dest_url = format!("{}#{name}", page_of(file)).into();
+                }
+            }
+            [Event::Text(title), Event::Code(address)] if address.starts_with(QUESTION) => {
+                let title = html_escape::encode_text_minimal(title.trim_end());
+                let link = format!("<a href=\"../{address}\">{title}</a>");
+                events[position - 1] = Event::InlineHtml(link.into());
+                events[position] = Event::Text("".into());
+            }
+            _ => {}
         }
     }
 
@@ -153,8 +163,8 @@ mod tests {
             assert!(read(&format!("{page}.html")).contains(&format!("id=\"{name}\"")), "{name} in {page}");
         }
 
-        assert!(guide.contains("href=\"../#question=figure-8\""));
-        assert!(!guide.contains(LOCAL_PAGE) && !guide.contains(CORE) && !guide.contains("cargo xtask"));
+        assert!(guide.contains("<td><a href=\"../#question=figure-8\">Figure 8</a></td>"));
+        assert!(!guide.contains("<code>#question") && !guide.contains(CORE) && !guide.contains(".md"));
     }
 
     #[test]
