@@ -16,7 +16,7 @@ env:
 
 # Each runner has a fixed version, because the names of packages change between versions. All runners have Chrome.
 jobs:
-  # This job doesn't wait for the others, so a fork's site doesn't depend on all tests. See docs/hosting.md.
+  # This job doesn't wait for the others, so a fork's site doesn't depend on all tests. See docs/guides/learn.md.
   publish:
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04

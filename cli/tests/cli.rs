@@ -456,7 +456,7 @@ fn shards_of_a_fleet_join_to_the_result_of_one_machine() {
         return;
     }
 
-    let read = |name| sample(&format!("docs/fleet/{name}"));
+    let read = |name| sample(&format!("examples/fleet/{name}"));
     let yaml = read("kubernetes.yaml");
     let job = yaml.split_once("- |\n").and_then(|(_, rest)| rest.split_once("volumeMounts")).expect("a script").0;
     let program = Path::new(env!("CARGO_BIN_EXE_raftarium")).parent().expect("a folder").display();

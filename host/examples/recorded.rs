@@ -1,4 +1,4 @@
-//! Three servers in one process record themselves, while clients write. `docs/flight.md` measures the recorder with this.
+//! Three servers in one process record themselves, while clients write. The benchmarks measure the recorder with this.
 //!
 //! `recorded FOLDER CLIENTS COMMANDS [off]`: each client writes this many commands of 100 bytes.
 

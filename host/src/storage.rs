@@ -8,7 +8,7 @@
 //! DIR/incoming               the received part of a leader's snapshot
 //! ```
 //!
-//! `docs/formats.md` lists all others. Files have their names plus `.new` until they are complete.
+//! `docs/contributing/stored-data.md` lists all others. Files have their names plus `.new` until they are complete.
 //!
 //! A compaction starts a new log first, so that later writes are safe in it. Then it writes the snapshot, which can
 //! take long. Until the snapshot file gets its final name, a restart also needs the previous log. The installation of a

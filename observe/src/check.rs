@@ -12,7 +12,7 @@
 //! # Ok::<(), raftarium_observe::check::Unreadable>(())
 //! ```
 //!
-//! `docs/formats.md` describes the formats, and `docs/check.md` the rules.
+//! `docs/reference/check.md` describes the formats and the rules.
 //!
 //! # How the check works
 //!

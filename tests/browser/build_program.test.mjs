@@ -71,7 +71,7 @@ const SLIPS = [
 ];
 
 test("the manual's first program is told to start an election", () => {
-  const manual = readFileSync(new URL("../../docs/build.md", import.meta.url), "utf8");
+  const manual = readFileSync(new URL("../../docs/guides/learn.md", import.meta.url), "utf8");
   const [, code] = /^```js(.*?)^```/ms.exec(manual);
   const Raft = new Function("Server", `return (${code});`)(Server);
   assert.equal(new Judge(Raft).direct(scopeOfStep(1)).cause.scene.sentence, "stand");

@@ -36,10 +36,30 @@ test("the relative links and anchors of all Markdown files resolve", () => {
   assert.deepEqual(pages.flatMap(broken), []);
 });
 
-for (const name of [...crates, "web/js"]) {
-  test(`${name} has copies of the licences, and a README that links to nothing outside it`, () => {
+test("no link of a Markdown file needs a running server", () => {
+  const pages = files.filter((file) => file.endsWith(".md"));
+  assert.deepEqual(pages.filter((page) => /(\]\(|<|href=")https?:\/\/(127\.0\.0\.1|localhost)/.test(read(page))), []);
+});
+
+test("each page of the manual that a source file names exists", () => {
+  // The samples and programs of releases keep the paths of their time.
+  const sources = files.filter((file) => /\.(rs|m?js|ts|toml|yml|html|sh)$/.test(file) && !file.startsWith("tests/released/"));
+  const named = sources.flatMap((file) => Array.from(read(file).matchAll(/(?<!\w\/)\bdocs\/[\w/-]+\.md/g), ([page]) => page));
+  assert.ok(named.includes("docs/README.md"));
+  assert.deepEqual(named.filter((page) => !files.includes(page)), []);
+});
+
+// `tests/npm/links.test.mjs` checks the README of the npm package, which is written during the packing.
+for (const name of crates) {
+  test(`the README of ${name} links to nothing outside the crate`, () => {
     const folder = path.join(repository, name);
     assert.deepEqual(brokenLinks(path.join(folder, "README.md"), folder), []);
+  });
+}
+
+for (const name of [...crates, "web/js"]) {
+  test(`${name} has copies of the licences`, () => {
+    const folder = path.join(repository, name);
     for (const licence of ["LICENSE-APACHE", "LICENSE-MIT"]) {
       // On Windows, Git checks a symbolic link out as a text file with the path.
       assert.ok(lstatSync(path.join(folder, licence)).isFile(), `${licence} is a symbolic link`);
@@ -73,6 +93,7 @@ test("missing files, missing headings and links out of the folder are found, als
 
 test("the index of the manual lists each of its pages", () => {
   const index = read("docs/README.md");
-  const pages = readdirSync(path.join(repository, "docs")).filter((name) => name.endsWith(".md") && name !== "README.md");
+  const pages = files.flatMap((file) => /^docs\/(?!README)(.*\.md)$/.exec(file)?.[1] ?? []);
+  assert.ok(pages.includes("guides/learn.md"));
   assert.deepEqual(pages.filter((name) => !index.includes(`](${name})`)), []);
 });

@@ -44,7 +44,7 @@ function whole(code) {
   return [...before.map(([, text]) => text), code].join("\n");
 }
 
-/** The reader's own Raft, which an example of `docs/build.md` imports. It has no types. */
+/** The reader's own Raft, which an example of `docs/reference/build.md` imports. It has no types. */
 const OWN_RAFT = `import { Server } from "raftarium/testing";\n${solutionOf(7)}\nexport { Raft };`;
 
 /** Adds the tests for the examples in these Markdown files. @param {string[]} manuals */

@@ -10,13 +10,11 @@ use raftarium_sim::{ClientId, Command, Op, ServerView, Timeline, View};
 #[cfg(doctest)]
 mod manuals {
     #[cfg(feature = "rustls")]
-    #[doc = include_str!("../../docs/certificates.md")]
+    #[doc = include_str!("../../docs/reference/certificates.md")]
     mod certificates {}
-    #[doc = include_str!("../../docs/flight.md")]
-    mod flight {}
-    #[doc = include_str!("../../docs/production.md")]
-    mod production {}
-    #[doc = include_str!("../../docs/rust.md")]
+    #[doc = include_str!("../../docs/reference/services.md")]
+    mod services {}
+    #[doc = include_str!("../../docs/guides/rust.md")]
     mod rust {}
     #[doc = include_str!("../../host/README.md")]
     mod host_readme {}

@@ -2,7 +2,7 @@
 //! that shows it.
 //!
 //! `static/mistakes/catalogue.json` has the schedule, the public reports and the results of the hunts for each mistake.
-//! `RAFTARIUM_UPDATE=1 cargo test -p raftarium-tests mistakes::` generates the tables of `docs/museum.md` and
+//! `RAFTARIUM_UPDATE=1 cargo test -p raftarium-tests mistakes::` generates the tables of `docs/reference/museum.md` and
 //! `tests/MISTAKES.md` from it. Before that, it hunts each mistake whose entry lacks the field `hunted`, and writes its run.
 //! Hunting all mistakes takes some minutes with `--release`.
 #![allow(

@@ -28,7 +28,7 @@ fn assert_outcomes_stay(name: &str) {
             changed.push(format!("line {number}\nthen: {then}\nnow:  {now}"));
         }
     }
-    let rule = "docs/formats.md has the rule for changes of behaviour";
+    let rule = "docs/reference/formats.md has the rule for changes of behaviour";
     assert!(
         changed.is_empty(),
         "{} links of {name} play differently; {rule}. The first is in {}",

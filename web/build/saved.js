@@ -1,5 +1,5 @@
 // @ts-check
-// The progress of "Build" in the store. `docs/formats.md` describes the keys.
+// The progress of "Build" in the store. `docs/contributing/stored-data.md` describes the keys.
 
 import { store } from "../store/index.js";
 import { PROGRESS } from "../store/kinds/build.js";

@@ -4,7 +4,7 @@
 import { make, part, tell } from "./dom.js";
 import { toLink } from "./link.js";
 
-const ONLY_HERE = "The link works only on this computer. To share it, publish the page: see docs/hosting.md. ";
+const ONLY_HERE = "The link works only on this computer. To share it, publish the page: see docs/guides/learn.md. ";
 const LOOPBACK = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
 
 /**

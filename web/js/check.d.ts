@@ -1,4 +1,7 @@
-/** Finds the first impossible step in a recorded run of any Raft. `docs/check.md` describes the rules and the formats. */
+/**
+ * Finds the first impossible step in a recorded run of any Raft. `docs/reference/check.md` describes the rules and the
+ * formats.
+ */
 
 export interface CheckOptions {
   /**

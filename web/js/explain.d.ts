@@ -9,7 +9,7 @@ export type LogFile = string | Uint8Array;
 /** One log, several ones, or several ones by their names: `{ "a.log": "…" }`. */
 export type Logs = LogFile | readonly LogFile[] | Readonly<Record<string, LogFile>>;
 
-/** The kind of cause. `docs/outages.md` describes each of them. */
+/** The kind of cause. `docs/reference/outages.md` describes each of them. */
 export type CauseCode =
   | "slow_disk"
   | "disk_full"

@@ -1,6 +1,6 @@
 /**
  * Runs your own JavaScript in a deterministic world: virtual time, a network that loses, repeats, delays and splits,
- * crashes, and a disk that keeps only what was persisted. `docs/build.md` is the manual.
+ * crashes, and a disk that keeps only what was persisted. `docs/reference/build.md` is the manual.
  */
 
 export type Role = "follower" | "candidate" | "leader";

@@ -13,7 +13,7 @@ run `. FOLDER/env.sh` with their folder.
 
 RAFTARIUM_TOOLS   the folder for the tools (default: a folder in your cache)
 RAFTARIUM_CHROME  the Chromium or Chrome for the browser tests
-docs/testing.md has the other variables.";
+docs/contributing/testing.md has the other variables.";
 
 /// Builds, serves and tests Raftarium
 #[derive(Debug, Parser)]

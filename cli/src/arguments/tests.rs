@@ -2,7 +2,7 @@ use std::fs;
 
 use super::*;
 
-/// The start of `docs/cli.md`.
+/// The start of `docs/reference/commands.md`.
 const INTRODUCTION: &str = "\
 # The program `raftarium`
 
@@ -58,14 +58,14 @@ fn the_manual_is_up_to_date() {
         let page = page.to_string().lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
         manual += &format!("\n## `{title}`\n\n```text\n{page}\n```\n");
     }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/cli.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/commands.md");
     if raftarium_kit::should_update() {
         fs::write(path, &manual).expect("the manual is writable");
     }
     let stored = fs::read_to_string(path).expect("the manual exists");
     assert!(
         stored.replace("\r\n", "\n") == manual,
-        "docs/cli.md is out of date. Run this test with RAFTARIUM_UPDATE=1"
+        "docs/reference/commands.md is out of date. Run this test with RAFTARIUM_UPDATE=1"
     );
 }
 

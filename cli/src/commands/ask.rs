@@ -18,7 +18,7 @@ use crate::{help, values};
 const DETAILS: &str = "\
 Also tells whether the logs can arise, and what goes wrong when a rule is changed. The text has one line for each server, with the terms of its entries: \
 `S1: 1 1 2`. Steps such as `S1 wins with S2`, `partition S1` and `heal` can follow. \
-docs/whiteboard.md describes the text. Exits with 1 if the \
+docs/reference/whiteboard.md describes the text. Exits with 1 if the \
 logs can't arise, a step is impossible or the search finds harm. Exits with 4 if a line was not understood or an \
 answer is \"can't tell\".";
 

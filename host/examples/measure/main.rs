@@ -1,5 +1,5 @@
 //! Measures calls at a follower, a snapshot over a long link, the memory for a large state, the bytes that its snapshots write,
-//! and the cost of encoding a state of structs. `docs/benchmarks.md` has the results.
+//! and the cost of encoding a state of structs. `docs/reference/benchmarks.md` has the results.
 //!
 //! `cargo run --release -p raftarium --example measure -- follower|snapshot|memory|writing|invoices MEGABYTES`
 

@@ -1,6 +1,7 @@
 //! The check of a run: a short fingerprint of its elections, its committed entries and its answers.
 //!
-//! Links and files contain checks, so the numbers in this file must never change. `docs/formats.md` describes them.
+//! Links and files contain checks, so the numbers in this file must never change.
+//! `docs/contributing/stored-data.md` describes them.
 
 use alloc::format;
 use alloc::string::String;

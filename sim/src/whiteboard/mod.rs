@@ -1,6 +1,7 @@
 //! Answers questions about logs that people write down: who can win, which entries can be lost, and whether the logs can arise.
 //!
-//! Each "can" comes with steps that the real core plays, and each "cannot" with a rule. `docs/whiteboard.md` describes the text.
+//! Each "can" comes with steps that the real core plays, and each "cannot" with a rule.
+//! `docs/reference/whiteboard.md` describes the text.
 //!
 //! ```
 //! use raftarium_sim::outlook::Fate;

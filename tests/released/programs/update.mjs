@@ -15,7 +15,7 @@ if (!commit || !built) throw new Error("run `node tests/released/programs/update
 const RUST_DOCS = /^(README\.md|docs\/.*\.md|(core|crdt|flight|host|observe|ops|secure|sim)\/(README\.md|src\/.*\.(md|rs)))$/;
 const JAVASCRIPT_DOCS = /^(README\.md|(docs|web\/js)\/.*\.(md|d\.ts))$/;
 /** The example of this manual needs the feature `rustls`, so only the slow tests compile it. */
-const CERTIFICATES = "docs/certificates.md";
+const CERTIFICATES = "docs/reference/certificates.md";
 /** The examples of the crates, with their attributes as doctests. `recorded` needs arguments. */
 const RUST_PROGRAMS = { "core/examples/counter.rs": "rust", "host/examples/recorded.rs": "rust,no_run" };
 /** The projects in Rust are too large for a copy. The slow tests take them from Git. */

@@ -105,7 +105,7 @@ fn calls_of_the_lab_keep_the_verdict_of_any_mistake() {
     assert!(broken > 0);
 }
 
-/// Prints the rows of the table in `docs/accuracy.md`.
+/// Prints the rows of the table in `docs/contributing/accuracy.md`.
 #[test]
 #[ignore = "takes minutes"]
 fn by_hand_mistakes_are_counted_from_inside_and_outside() {

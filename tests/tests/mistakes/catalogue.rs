@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::{HUNTS, SEEDS_MAX, TIME, in_repository, shown_name};
 
 const CATALOGUE: &str = "static/mistakes/catalogue.json";
-const MUSEUM: &str = "docs/museum.md";
+const MUSEUM: &str = "docs/reference/museum.md";
 const HUNT_TABLE: &str = "tests/MISTAKES.md";
 
 /// The facts about a mistake that the code doesn't know.
@@ -79,7 +79,7 @@ fn museum(entries: &[Entry]) -> String {
         let links: Vec<String> = reports.iter().map(|Report { title, url }| format!("[{title}]({url})")).collect();
         let links = if links.is_empty() { "none known".to_owned() } else { links.join(", ") };
         let (run, statement) = (shown_name(mistake), mistake.statement());
-        text += &format!("| [`{mistake}`](../static/mistakes/{run}): {statement} | {schedule} | {links} |\n");
+        text += &format!("| [`{mistake}`](../../static/mistakes/{run}): {statement} | {schedule} | {links} |\n");
     }
     text
 }

@@ -1,4 +1,5 @@
-//! Reads the additions of "Build" and `raftarium/testing` to a recording. `docs/formats.md` describes them.
+//! Reads the additions of "Build" and `raftarium/testing` to a recording.
+//! `docs/contributing/stored-data.md` describes them.
 //!
 //! Such a test owns its servers, so it knows more than the check: their timers, their crashes and their whole logs. The
 //! check infers logs from the rules of Raft, which the tested program may break. So the additions replace its results.

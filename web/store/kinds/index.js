@@ -1,5 +1,5 @@
 // @ts-check
-// The keys that hold work, and the kind of each. `docs/formats.md` describes their values.
+// The keys that hold work, and the kind of each. `docs/contributing/stored-data.md` describes their values.
 
 import { UNREADABLE } from "../merge.js";
 import { CODE, program, progress, PROGRESS, version, VERSION } from "./build.js";

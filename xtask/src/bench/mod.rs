@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: the benchmarks of `docs/benchmarks.md`.
+//! `cargo xtask bench`: the benchmarks of `docs/reference/benchmarks.md`.
 //!
 //! Each benchmark builds its programs, has [`runner`] run them in turns, and returns a [`table::Table`].
 

@@ -122,7 +122,7 @@ pub(crate) fn with_link(dispatch: &Dispatch, act: fn(&Dispatch, &str)) {
 
 /// The warning for a link or a QR code that leads to this computer.
 pub(crate) const ONLY_HERE: &str =
-    "The link works only on this computer. To share it, publish the page: see docs/hosting.md.";
+    "The link works only on this computer. To share it, publish the page: see docs/guides/learn.md.";
 
 /// Returns `text`, followed by a warning if other people can't open the links of this page.
 pub(crate) fn with_local_warning(text: &str) -> String {

@@ -1,4 +1,5 @@
-//! The place at which a learner continues, and its word in the stored progress. `docs/formats.md` lists the forms.
+//! The place at which a learner continues, and its word in the stored progress.
+//! `docs/contributing/stored-data.md` lists the forms.
 //!
 //! A saved place identifies its screen as a link does: by a name in the tour, and by a number in a lesson. Whatever keeps
 //! the links working after a change therefore also keeps the saved places working.

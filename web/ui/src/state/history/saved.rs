@@ -1,4 +1,5 @@
-//! The stops in the storage of the tab, which survives a reload. `docs/formats.md` describes the format.
+//! The stops in the storage of the tab, which survives a reload.
+//! `docs/contributing/stored-data.md` describes the format.
 //!
 //! A saved stop is its link, and the parts that a link lacks. Lessons, attacks, lectures and the unchanged runs of
 //! questions need only their address.

@@ -1,4 +1,5 @@
-//! Writes a viewpoint as parameters of a link, and reads it back. `docs/formats.md` describes the parameters.
+//! Writes a viewpoint as parameters of a link, and reads it back.
+//! `docs/contributing/stored-data.md` describes the parameters.
 
 use std::fmt::Write;
 

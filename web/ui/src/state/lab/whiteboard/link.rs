@@ -1,4 +1,4 @@
-//! The address of a whiteboard. `docs/formats.md` describes its parameters.
+//! The address of a whiteboard. `docs/contributing/stored-data.md` describes its parameters.
 
 use std::fmt::Write;
 

@@ -1,4 +1,5 @@
-//! The file of a lecture: a lesson file with `parts` in the place of `steps`. `docs/teaching.md` describes it.
+//! The file of a lecture: a lesson file with `parts` in the place of `steps`.
+//! `docs/contributing/authoring.md` describes it.
 //!
 //! A part names its content wherever it can, because the whole file must fit into a QR code. Reading checks only the
 //! form, so that an unfinished draft can be stored. [`Lecture::check`] decides whether a class can get it.

@@ -1,4 +1,4 @@
-//! All words of the tour in one language. `docs/tour.md` describes the file.
+//! All words of the tour in one language. `docs/contributing/authoring.md` describes the file.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
