@@ -123,6 +123,17 @@ fn replay_explains_a_broken_rule_and_exits_with_1() {
 }
 
 #[test]
+fn run_leaves_out_a_missing_chapter_and_introduction() {
+    let folder = Folder::new("plain-scenario");
+    let scenario = r#"{ "version": 1, "title": "Mine", "steps": [{ "at": 1, "do": [{ "time_out": "S1" }] }] }"#;
+    fs::write(folder.join("plain.json"), scenario).expect("our folder");
+
+    let text = raftarium(&folder, &["run", "plain.json"]).stdout;
+
+    assert!(text.starts_with("Mine\n\n  0.001 s"), "{text}");
+}
+
+#[test]
 fn run_plays_a_scenario_and_reports_its_result() {
     let folder = Folder::new("scenario");
     fs::write(folder.join("good.json"), sample("static/scenarios/17-disjoint-majorities.json")).expect("our folder");

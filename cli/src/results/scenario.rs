@@ -112,8 +112,14 @@ fn report<'a>(loaded: &'a Loaded, played: &Result<Played, Failure>, failed_answe
 
 fn tell(loaded: &Loaded, name: &str, played: &Result<Played, Failure>) {
     let Scenario { chapter, look, steps, .. } = &*loaded.scenario;
-    say::line(format_args!("{} ({})", text::part(&loaded.scenario.heading()), text::part(chapter)));
-    say::line(text::part(look));
+
+    // An author's file needs neither a chapter nor an introduction.
+    let chapter = if chapter.is_empty() { String::new() } else { format!(" ({})", text::part(chapter)) };
+    say::line(format_args!("{}{chapter}", text::part(&loaded.scenario.heading())));
+    if !look.is_empty() {
+        say::line(text::part(look));
+    }
+
     let Some(timeline) = timeline(played) else { return fails(loaded, name, played) };
     say::line("");
     for record in timeline.records().iter().filter(|record| story::is_command(record)) {
