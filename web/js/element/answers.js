@@ -31,10 +31,10 @@ export function drawAnswers(table, answer) {
 function markFates(row, { entries, firstIndex }) {
   for (const { index, term, fate, committed, mayBeCommitted, headline } of entries) {
     // The server's name comes before the cells.
-    const cell = row.children[index - firstIndex + 1];
+    const cell = /** @type {HTMLElement | undefined} */ (row.children[index - firstIndex + 1]);
     if (!cell?.matches(`[data-term="${term}"]`)) continue;
 
-    cell.setAttribute("title", `${cell.getAttribute("title")}\n${headline}`.trim());
+    cell.title = `${cell.title}\n${headline}`.trim();
 
     // The simulator calls an entry committed only when a server knows that.
     if (committed || mayBeCommitted) cell.classList.replace("open", committed ? "committed" : "undecided");
