@@ -48,9 +48,10 @@ export function cutOff(page) {
       }
       // The log may scroll, but its entries must not be cut off.
       if (element.closest(log) && element.closest("button") === null) continue;
-      const { overflowX, overflowY, position, webkitLineClamp } = getComputedStyle(element);
+      const { overflowX, overflowY, position, textOverflow, webkitLineClamp } = getComputedStyle(element);
       // Text with an ellipsis is fine if its tooltip has the full text.
       if (webkitLineClamp !== "none" && element.closest("[title]")?.title === element.textContent.replace("\u200b", "")) continue;
+      if (textOverflow === "ellipsis" && element.title === element.textContent.trim()) continue;
       const { top, left } = element.getBoundingClientRect();
       const floats = position === "absolute" || position === "fixed";
       if (floats && (top + scrollY < 0 || left < 0) && element.textContent.trim() && element.localName !== "a") {

@@ -58,7 +58,7 @@ fn Store(Props { name, data, words }: &Props) -> Html {
 fn pair(pair: &Pair) -> Html {
     let class = classes!(pair.is_fresh.then_some("is-fresh"), pair.value.is_none().then_some("is-removed"));
     html! {
-        <b {class} translate="no" dir="auto">
+        <b {class} translate="no" dir="auto" title={pair.text()}>
             { pair.text() }
             <span class="unseen">{ if pair.value.is_none() { " deleted " } else { " " } }</span>
         </b>
