@@ -227,11 +227,15 @@ fn place_name(list: List, groups: [&Group; 2], taken: &Obstacles, props: &Props)
     groups.into_iter().find_map(beside)
 }
 
+/// What a bold "m" or "w" needs beyond the average letter, in ems. Otherwise, "new members" leaves a narrow picture.
+const WIDE_LETTER: f64 = 0.3;
+
 /// Returns a free place for the lines of a caption, near the servers of its group and on their side of the partition.
 fn room_for(lines: &[String], group: &Group, taken: &Obstacles, props: &Props) -> Option<Area> {
     let Props { ring, cuts, ways, .. } = props;
     let font = ring.plan.font();
-    let widest = lines.iter().map(|line| width_in_ems(line)).reduce(f64::max)?;
+    let width = |line: &String| width_in_ems(line) + WIDE_LETTER * line.matches(['m', 'w']).count() as f64;
+    let widest = lines.iter().map(width).reduce(f64::max)?;
     let half = Point::new(font * widest / 2.0, font * LINE_HEIGHT * lines.len() as f64 / 2.0);
 
     // Any link can appear under the pointer. Among many servers, a few of them stand for the rest.
