@@ -195,7 +195,12 @@ impl Repairs {
                     self.server(to).receive(term, &request, is_led.then_some(record.at));
                 }
             }
-            TraceEvent::Lost { .. } => {
+            TraceEvent::Lost { packet, .. } => {
+                // A cut is itself the cause of the messages that it finds in flight.
+                if let Some(message) = self.messages.remove(&packet) {
+                    self.server(message.to).disturb();
+                }
+
                 let sent = record.cause.and_then(|cause| copy.record(cause)).map(|sent| &sent.what);
                 if let Some(&TraceEvent::Sent { to: Address::Server(to), .. }) = sent {
                     self.server(to).disturb();
