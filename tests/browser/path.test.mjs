@@ -52,8 +52,9 @@ for (const [name, [suffix, words]] of Object.entries(PLACES)) {
     if (isLesson) await person.standstill();
     await person.goTo("Learn");
     await page.getByRole("list", { name: "The path" }).waitFor();
+    // The map replaces a page such as "Your cluster", so Escape returns to the run behind both.
     await page.keyboard.press("Escape");
-    await text.waitFor();
+    await (name === "Your cluster" ? person.slider : text).waitFor();
     await person.goTo("Your cluster");
     await person.enterLab();
     // The scenario has cut off the leader of term 2, which can commit nothing.

@@ -12,7 +12,7 @@ import { dist, serveDist, sharedVisit } from "./harness.mjs";
 import { Person, go, meet } from "./person.mjs";
 
 const SITE = "https://example.org/raft/";
-const ONLY_HERE = /works only on this computer.*docs\/hosting\.md/;
+const ONLY_HERE = /works only on this computer.*docs\/guides\/learn\.md/;
 const LECTURE = "#lecture=raft-in-50-minutes";
 
 const visit = await sharedVisit({ permissions: ["clipboard-read", "clipboard-write"], viewport: { width: 1280, height: 720 } });

@@ -143,9 +143,7 @@ test("the state machines replace the logs, and mark servers that lag", async (t)
     return lags === 0;
   });
   assert.ok(lagged, "the leader applies first");
-  const prints = await table.getByRole("cell", { name: /^[0-9a-f]{8}$/ }).allTextContents();
-  assert.equal(prints.length, 5);
-  assert.equal(new Set(prints).size, 1);
+  assert.deepEqual(await table.locator("tbody td:last-child").allTextContents(), Array(5).fill("1"));
   await person.shortcut("m");
   await person.logGrid.waitFor();
 });
