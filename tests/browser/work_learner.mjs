@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 
 import { watchProblems } from "./harness.mjs";
 import { Person } from "./person.mjs";
+import { awaitRendering } from "./rendering.mjs";
 
 export const LECTURE = "#lecture=raft-in-50-minutes";
 /** A busy machine needs long to compile a debug build. */
@@ -25,6 +26,7 @@ export class Learner extends Person {
   static async inNewTab({ context, url }) {
     const page = await context.newPage();
     page.setDefaultTimeout(PATIENCE_MS);
+    await awaitRendering(page);
     await page.emulateMedia({ reducedMotion: "reduce" });
     return new Learner(page, url);
   }
