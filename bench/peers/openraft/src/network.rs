@@ -11,8 +11,8 @@ use openraft::network::{
     Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption, RaftNetworkFactory,
 };
 use openraft::raft::{
-    AppendEntriesRequest, SnapshotResponse, StreamAppendResult, TransferLeaderRequest, TransferLeaderResponse,
-    VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, AppendResult, SnapshotResponse, StreamAppendResult, TransferLeaderRequest,
+    TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::{BasicNode, OptionalSend, Snapshot};
 use serde::de::DeserializeOwned;
@@ -65,7 +65,9 @@ async fn answer(connection: TcpStream, raft: Raft) -> Result<(), Failure> {
             let requests = stream::unfold(from, async |mut from| Some((receive(&mut from).await?, from)));
             let mut answers = std::pin::pin!(raft.stream_append(requests));
             while let Some(answer) = answers.next().await {
-                send(&mut to, &answer?).await?;
+                // This form lacks the hints for conflicts, which don't occur in the benchmark.
+                let answer: StreamAppendResult<Types> = answer?.map_err(Into::into);
+                send(&mut to, &answer).await?;
             }
         }
         Some(Purpose::Vote(request)) => send(&mut to, &raft.vote(request).await?).await?,
@@ -120,7 +122,7 @@ impl NetStreamAppend<Types> for Link {
         &'s mut self,
         mut input: S,
         _: RPCOption,
-    ) -> BoxFuture<'s, Result<BoxStream<'s, Result<StreamAppendResult<Types>, RPCError<Types>>>, RPCError<Types>>>
+    ) -> BoxFuture<'s, Result<BoxStream<'s, Result<AppendResult<Types>, RPCError<Types>>>, RPCError<Types>>>
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + OptionalSend + Unpin + 'static,
     {
@@ -136,7 +138,8 @@ impl NetStreamAppend<Types> for Link {
                 }
             });
             let answers = stream::unfold((BufReader::new(from), sender), async |(mut from, sender)| {
-                Some((Ok(receive(&mut from).await?), (from, sender)))
+                let answer: StreamAppendResult<Types> = receive(&mut from).await?;
+                Some((Ok(answer.map_err(AppendError::from)), (from, sender)))
             });
             let answers: BoxStream<'s, _> = Box::pin(answers);
             Ok(answers)

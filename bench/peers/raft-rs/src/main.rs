@@ -49,7 +49,8 @@ impl<const BEST: bool> Cluster for RaftRs<BEST> {
             Server { node, applied: Applied::default(), clients: Clients::default(), compacted: 0 }
         };
         let servers = ids.iter().map(server).collect();
-        let mut cluster = Self { servers, asked: cell.asked(), proposed: 0, messages: 0, mail: Vec::new(), delivered: Vec::new() };
+        let mut cluster =
+            Self { servers, asked: cell.asked(), proposed: 0, messages: 0, mail: Vec::new(), delivered: Vec::new() };
         cluster.servers[0].node.campaign().expect("a voter may campaign");
         cluster.settle();
         assert_eq!(cluster.servers[0].node.raft.state, StateRole::Leader, "all are there, so it is elected");
