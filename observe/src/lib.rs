@@ -31,7 +31,7 @@ pub use encoding::decode;
 #[doc(hidden)]
 pub use encoding::{MissingMark, require_mark};
 pub use explain::diagnose::warnings::Warning;
-pub use explain::model::answer::{Certainty, Code, Outcome};
+pub use explain::model::answer::{Certainty, Code, Ending, Outcome};
 pub use explain::model::incident::{Diagnosis, Effect, Incident, Mark, Rival, Settings};
 pub use explain::model::quote::Quote;
 pub use explain::model::step::Step;

@@ -193,6 +193,11 @@ export interface Report {
    * and no working leader. `unknown`: they show neither a leader nor a fault, or writes may have failed.
    */
   outcome: "worked" | "failed" | "unknown";
+  /**
+   * What the logs show at their end. `leader`: a line shows a leader, and none shows that an outage goes on. `outage`: the cluster has no
+   * leader or is stopped, its writes fail, or its servers have different data. `unknown`: they show neither.
+   */
+  ending: "leader" | "outage" | "unknown";
   /** The answer on one screen: the state at the end of the logs, the main incident with its lines, and the next step. */
   text: string;
   /** The whole report as text, with every step, incident and warning. */

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use crate::explain::diagnose::findings;
 use crate::explain::diagnose::summary::Summary;
 use crate::explain::diagnose::warnings::{Warning, mark_quoted};
-use crate::explain::model::answer::{Certainty, Code, Outcome};
+use crate::explain::model::answer::{Certainty, Code, Ending, Outcome};
 use crate::explain::model::fact::Fact;
 use crate::explain::model::incident::{Effect, Incident, Settings};
 use crate::explain::model::quote::Quote;
@@ -53,6 +53,8 @@ pub struct Report {
     /// The harm of the main incident if it is an outage: `No leader for 2.1 s`. Otherwise, it equals `state`.
     pub headline: String,
     outcome: Outcome,
+    /// Whether the logs end with a leader or in an outage.
+    pub ending: Ending,
     /// The times without a leader, in their order.
     pub gaps: Vec<Outage>,
     /// The cause of the main incident.
@@ -220,8 +222,9 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
     let sources = logs.iter().flat_map(|log| &log.writers).filter_map(|writer| writer.source.as_deref());
     let sources = sources.flat_map(str::split_whitespace).map(str::to_owned).collect();
     let cluster = Cluster::new(Servers::new(logs), system);
-    let findings::Findings { summary: Summary { state, outcome }, incidents, mut warnings, answer, main, leaderless } =
+    let findings::Findings { summary, incidents, mut warnings, answer, main, leaderless } =
         findings::find(&cluster, &names, &doubts, remedy::steps);
+    let Summary { state, outcome, ending } = summary;
     let gaps = troubles::gaps(&cluster).map(|gap| Outage { from: gap.start.map(|start| start.best), to: gap.to });
     let outage = main.map(|main| &incidents[main]).filter(|main| main.effect != Effect::SomeServers);
     mark_quoted(&mut warnings, main.map(|main| &incidents[main]), &answer, &names);
@@ -234,6 +237,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         headline: outage.map_or(&state, |outage| &outage.headline).clone(),
         state,
         outcome,
+        ending,
         gaps: gaps.collect(),
         cause: Why { code: answer.code, text: answer.text, certainty: answer.certainty },
         evidence: answer.lines.iter().map(|line| format!("{}:{}", line.file, line.line)).collect(),

@@ -1,6 +1,6 @@
 //! The first election after a start is no outage, and the stop of the only voter is one.
 
-use raftarium_observe::{Code, Moment, Outcome, Report};
+use raftarium_observe::{Code, Ending, Moment, Outcome, Report};
 
 use crate::cases::{everyday_case, report};
 use crate::clocks::with_clock;
@@ -52,6 +52,16 @@ fn a_log_that_begins_with_the_stop_of_the_only_voter_shows_an_outage() {
     let report = explained(&log[log[..stop].rfind('\n').expect("an earlier line")..]);
 
     assert!(report.headline.starts_with("No leader for 21."), "{}", report.text());
+}
+
+#[test]
+fn a_log_that_ends_with_the_stop_of_the_only_voter_ends_in_an_outage() {
+    let log = log("consul-1.7.3-only-server-restarted");
+    let restart = log.rfind("==> Starting Consul agent").expect("a restart");
+    let report = explained(&log[..restart]);
+
+    assert_eq!((report.ending, &*report.state), (Ending::Outage, "At the end of the logs, the cluster is stopped"));
+    assert!(report.cause.text.contains("It is the only voter"), "{}", report.text());
 }
 
 /// No recording is of rqlite. These lines fill in the patterns of its `store/store.go`, from 7.15 and from 8.43 on.

@@ -1,7 +1,7 @@
 //! The first sentence tells the state at the end of the logs, and the outcome agrees with the rest of the answer.
 
 use raftarium_kit::{Part, Random, test_in_two_parts};
-use raftarium_observe::{Code, Doing, Effect, Incident, Lane, Outcome, Report, explain};
+use raftarium_observe::{Code, Doing, Effect, Ending, Incident, Lane, Outcome, Report, explain};
 
 use crate::cases::{self, Case, everyday_case, flat, logs, report, seconds, with_seed};
 use crate::laws::{less_of, within};
@@ -55,6 +55,10 @@ fn assert_outcome_fits(report: &Report) -> usize {
         |lane: &Lane, states: &[Doing]| lane.stretches.last().is_some_and(|last| states.contains(&last.state));
     let all_are_out = report.servers.iter().all(|lane| ends_with(lane, &[Doing::Down, Doing::Alone]));
     assert!(!all_are_out || !report.state.contains("cluster has a leader"), "{}", report.full_text());
+
+    let is_open = report.incidents.iter().any(|incident| incident.to.is_none());
+    assert!(report.ending != Ending::Leader || !(is_open || all_are_out), "{}", report.full_text());
+    assert!(report.ending != Ending::Outage || is_open, "{}", report.full_text());
     assert!(flat(&report.text()).starts_with(&report.state), "{}", report.text());
     mentions
 }
@@ -112,24 +116,55 @@ fn no_healed_fault_is_said_to_last(part: Part) {
 test_in_two_parts!(no_healed_fault_is_said_to_last);
 
 #[test]
+fn the_last_lines_of_one_stopped_server_do_not_show_that_the_cluster_is_stopped() {
+    let log = Vec::from_iter(with_seed(3007).files.iter().filter(|(name, _)| name.contains("nomad03")).cloned());
+    let tails = (1..40).filter_map(|lines| explain(logs(&cases::last_lines(&log, lines)).ok()?).ok());
+    let alone = Vec::from_iter(tails.filter(|tail| tail.servers.len() == 1 && tail.cause.text.contains("stopped")));
+
+    assert!(!alone.is_empty());
+    for report in alone {
+        let state = format!("At the end of the logs, {} is stopped", report.servers[0].name);
+        assert_eq!((report.ending, &report.state), (Ending::Unknown, &state));
+        assert!(report.cause.text.contains("If it is the only voter"), "{}", report.text());
+    }
+}
+
+#[test]
 fn the_first_sentence_and_the_outcome_agree() {
     use Outcome::{Failed, Unknown, Worked};
 
     let cases = [
-        (with_seed(45119), Failed, "At the end of the logs, the servers have different data"),
-        (with_seed(26085), Failed, "At the end of the logs, the cluster is stopped"),
-        (with_seed(1153), Failed, "At the end of the logs, writes still fail or wait"),
-        (with_seed(9009), Unknown, "At the end of the logs, the cluster has a leader, but writes may have failed"),
-        (with_seed(1127), Worked, "At the end of the logs, the cluster has a leader, but the fault on etcd01 remains"),
+        (with_seed(45119), Failed, Ending::Outage, "At the end of the logs, the servers have different data"),
+        (with_seed(26085), Failed, Ending::Outage, "At the end of the logs, the cluster is stopped"),
+        (with_seed(1153), Failed, Ending::Outage, "At the end of the logs, writes still fail or wait"),
+        (
+            with_seed(9009),
+            Unknown,
+            Ending::Unknown,
+            "At the end of the logs, the cluster has a leader, but writes may have failed",
+        ),
+        (
+            with_seed(1127),
+            Worked,
+            Ending::Leader,
+            "At the end of the logs, the cluster has a leader, but the fault on etcd01 remains",
+        ),
         (
             everyday_case("consul-1.7.3-same-node-name"),
             Failed,
+            Ending::Leader,
             "After 1 outage, the cluster has a leader at the end of the logs",
         ),
-        (everyday_case("etcd-3.4.16-first-start-of-five"), Worked, "At the end of the logs, the cluster has a leader"),
+        (
+            everyday_case("etcd-3.4.16-first-start-of-five"),
+            Worked,
+            Ending::Leader,
+            "At the end of the logs, the cluster has a leader",
+        ),
     ];
-    for (case, outcome, state) in cases {
-        assert_eq!((case.report().outcome(), &*case.report().state), (outcome, state), "{}", case.name);
+    for (case, outcome, ending, state) in cases {
+        let report = case.report();
+        assert_eq!((report.outcome(), report.ending, &*report.state), (outcome, ending, state), "{}", case.name);
     }
 }
 

@@ -9,7 +9,7 @@ use super::judged::Judged;
 use super::summary::{self, Summary};
 use super::warnings::{self, Warning};
 use super::{all_clear, gravity, situation, unknowns};
-use crate::explain::model::answer::{Certainty, Code, Outcome};
+use crate::explain::model::answer::{Certainty, Code, Ending, Outcome};
 use crate::explain::model::fault::{Fault, Manner, Situation};
 use crate::explain::model::incident::{Diagnosis, Effect, Incident, Rival};
 use crate::explain::model::quote::Quote;
@@ -81,7 +81,11 @@ fn of_separate_clusters(cluster: &Cluster, files: &[String], lines: Vec<&Record>
         list(cluster.servers.all.iter().filter(|server| server.setting("cluster-id") == id).map(|server| &server.label))
     };
     let groups = Vec::from_iter(lines.iter().map(servers)).join(", or only those of ");
-    let summary = Summary::new(Outcome::Unknown, format!("These logs are from {} different clusters", lines.len()));
+    let summary = Summary::new(
+        Outcome::Unknown,
+        Ending::Unknown,
+        format!("These logs are from {} different clusters", lines.len()),
+    );
 
     let text = "Their cluster IDs differ, and no line connects them. Give the logs of one cluster at a time.";
     let cause = Candidate::new(Fault::Unknown, Proof::Shown, text.to_owned(), lines);

@@ -1,13 +1,13 @@
-//! States how the cluster is at the end of the logs, in the answer's first sentence and its [`Outcome`].
+//! States how the cluster is at the end of the logs, in the answer's first sentence, its [`Outcome`] and its [`Ending`].
 //!
-//! Both come from one place, so they can't contradict each other. They only repeat what the incidents say, and add
+//! All come from one place, so they can't contradict each other. They only repeat what the incidents say, and add
 //! whether a line shows a leader. Silence proves nothing: a good outcome needs such a line.
 
 use super::candidate::Candidate;
 use super::course::Course;
 use super::headline::witnesses;
 use super::judged::Judged;
-use crate::explain::model::answer::{Code, Outcome};
+use crate::explain::model::answer::{Code, Ending, Outcome};
 use crate::explain::model::fact::Fact;
 use crate::explain::model::fault::{Fault, Manner};
 use crate::explain::model::incident::Effect;
@@ -23,16 +23,17 @@ use crate::moment::Moment;
 
 const AT_THE_END: &str = "At the end of the logs";
 
-/// The first sentence of a report, and its outcome.
+/// The first sentence of a report, and what it means for a program.
 pub(crate) struct Summary {
     /// The sentence, without its full stop.
     pub(crate) state: String,
     pub(crate) outcome: Outcome,
+    pub(crate) ending: Ending,
 }
 
 impl Summary {
-    pub(super) fn new(outcome: Outcome, state: String) -> Self {
-        Self { state, outcome }
+    pub(super) fn new(outcome: Outcome, ending: Ending, state: String) -> Self {
+        Self { state, outcome, ending }
     }
 }
 
@@ -48,8 +49,8 @@ pub(super) fn of(
     let mut summary = at_the_end(cluster, incidents, skipped, main, answer);
 
     if incidents.iter().flat_map(|incident| incident.verdict.causes()).any(|cause| cause.loses_writes) {
-        let state = summary.state + ", but confirmed writes can be lost";
-        summary = Summary::new(Outcome::Failed, state);
+        summary.state += ", but confirmed writes can be lost";
+        summary.outcome = Outcome::Failed;
     }
 
     // A recovery decides which servers may start, so each answer tells of it.
@@ -80,6 +81,9 @@ pub(super) fn of(
         if summary.outcome == Outcome::Worked {
             summary.outcome = Outcome::Unknown;
         }
+        if summary.ending == Ending::Leader {
+            summary.ending = Ending::Unknown;
+        }
     }
     summary
 }
@@ -92,7 +96,8 @@ fn at_the_end(
     answer: Code,
 ) -> Summary {
     if let Some(open) = main.iter().chain(incidents).find(|incident| incident.harm.to.is_none()) {
-        return Summary::new(Outcome::Failed, open_outage(cluster, open));
+        let (ending, state) = open_outage(cluster, open);
+        return Summary::new(Outcome::Failed, ending, state);
     }
 
     let outages = count_outages(cluster, incidents, skipped);
@@ -108,7 +113,9 @@ fn at_the_end(
     let after = format!("After {at_least}{}", count(outages, "outage", "outages"));
 
     // The logs can end in the middle of a change of the leader.
-    let state = match (cluster.history.leaders.last().is_some_and(|last| last.ended), outages) {
+    let is_changing = cluster.history.leaders.last().is_some_and(|last| last.ended);
+    let ending = if is_changing { Ending::Unknown } else { Ending::Leader };
+    let state = match (is_changing, outages) {
         (false, 0) => format!("{AT_THE_END}, the cluster has a leader"),
         (false, _) => format!("{after}, the cluster has a leader at the end of the logs"),
         (true, 0) => "The cluster had a leader, and the logs end before they show the next one".to_owned(),
@@ -117,10 +124,10 @@ fn at_the_end(
 
     match outages {
         0 if is_risky || (write_fails && answer == Code::NotInLog) => {
-            Summary::new(Outcome::Unknown, state + ", but writes may have failed")
+            Summary::new(Outcome::Unknown, Ending::Unknown, state + ", but writes may have failed")
         }
-        0 => Summary::new(Outcome::Worked, state + &remaining_trouble(cluster, main)),
-        _ => Summary::new(Outcome::Failed, state + &remaining_trouble(cluster, main)),
+        0 => Summary::new(Outcome::Worked, ending, state + &remaining_trouble(cluster, main)),
+        _ => Summary::new(Outcome::Failed, ending, state + &remaining_trouble(cluster, main)),
     }
 }
 
@@ -134,18 +141,25 @@ fn count_outages(cluster: &Cluster, incidents: &[&Judged<'_>], skipped: &[Troubl
 }
 
 /// Returns the state during an outage whose end isn't in the logs.
-fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> String {
+fn open_outage(cluster: &Cluster, outage: &Judged<'_>) -> (Ending, String) {
     match (outage.harm.effect, outage.course, &witnesses(outage)[..]) {
         (Effect::Split, Course::EndUnseen, _) => {
-            "The servers had different data, and no line shows a repair".to_owned()
+            (Ending::Unknown, "The servers had different data, and no line shows a repair".to_owned())
         }
-        (Effect::Split, ..) => format!("{AT_THE_END}, the servers have different data"),
-        (_, Course::EndUnseen, _) => "An alarm may still refuse writes: since 3.6, etcd doesn't log its end".to_owned(),
-        (Effect::NoWrites, ..) => format!("{AT_THE_END}, writes still fail or wait"),
-        _ if is_stopped(cluster, &outage.verdict.cause) => format!("{AT_THE_END}, the cluster is stopped"),
-        (.., []) => format!("{AT_THE_END}, the cluster has no leader"),
-        (.., [witness]) => format!("{AT_THE_END}, {witness} has no leader"),
-        (.., several) => format!("{AT_THE_END}, {} have no leader", list(several)),
+        (Effect::Split, ..) => (Ending::Outage, format!("{AT_THE_END}, the servers have different data")),
+        (_, Course::EndUnseen, _) => {
+            (Ending::Unknown, "An alarm may still refuse writes: since 3.6, etcd doesn't log its end".to_owned())
+        }
+        (Effect::NoWrites, ..) => (Ending::Outage, format!("{AT_THE_END}, writes still fail or wait")),
+        (.., [only]) if cluster.servers.count() == 1 && is_stopped(cluster, &outage.verdict.cause) => {
+            (Ending::Unknown, format!("{AT_THE_END}, {only} is stopped"))
+        }
+        _ if is_stopped(cluster, &outage.verdict.cause) => {
+            (Ending::Outage, format!("{AT_THE_END}, the cluster is stopped"))
+        }
+        (.., []) => (Ending::Outage, format!("{AT_THE_END}, the cluster has no leader")),
+        (.., [witness]) => (Ending::Unknown, format!("{AT_THE_END}, {witness} has no leader")),
+        (.., several) => (Ending::Unknown, format!("{AT_THE_END}, {} have no leader", list(several))),
     }
 }
 
@@ -171,7 +185,7 @@ fn without_leader(cluster: &Cluster, has_fault: bool) -> Summary {
         _ if has_fault => (Outcome::Failed, "The logs show a fault, and no sign of a leader".to_owned()),
         _ => (Outcome::Unknown, "The logs don't show whether the cluster has a leader".to_owned()),
     };
-    Summary::new(outcome, state)
+    Summary::new(outcome, Ending::Unknown, state)
 }
 
 /// Returns the end of the sentence, if some servers still have a fault or don't run.

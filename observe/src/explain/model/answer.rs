@@ -74,3 +74,15 @@ pub enum Outcome {
     /// The logs show neither a leader nor a fault, or writes may have failed although the cluster had a leader.
     Unknown,
 }
+
+/// What the logs show at their end. Unlike [`Outcome`], it ignores outages that are over.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Ending {
+    /// A line shows a leader, and none shows that an outage goes on. Writes can still fail, for example on slow disks.
+    Leader,
+    /// The cluster has no leader or is stopped, its writes fail, or its servers have different data.
+    Outage,
+    /// The logs show neither, for example because they come only from servers that may be cut off from the others.
+    Unknown,
+}

@@ -61,8 +61,10 @@ pub(super) fn propose<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
     let risks_writes = !stops.is_empty() && (is_only_server || lacks_majority);
     if risks_writes {
         proof = Proof::Implied;
-        if is_only_server {
-            text += " No other server is in these logs, so the cluster took no writes while it was down.";
+        if is_only_server && case.cluster.voters(case.cluster.span.end) == Some(1) {
+            text += " It is the only voter, so the cluster took no writes while it was down.";
+        } else if is_only_server {
+            text += " If it is the only voter, the cluster took no writes while it was down.";
         } else if had_leader && case.out_together().iter().all(|absence| absence.to.is_none()) {
             text += " Without a majority, the cluster takes no writes.";
         } else {
