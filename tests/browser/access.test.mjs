@@ -6,6 +6,7 @@ import { sharedVisit } from "./harness.mjs";
 import { tooSmall } from "./looks.mjs";
 import { STILL, eventually, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
+import { pauseNoRender } from "./rendering.mjs";
 
 const visit = await sharedVisit();
 
@@ -159,6 +160,24 @@ test("a key works at once after a dialog has closed", async (t) => {
     await search.waitFor();
     await page.keyboard.press("Escape");
     await search.waitFor({ state: "detached" });
+  }
+});
+
+test("each place of the menu closes the menu, however fast the page renders", async (t) => {
+  const { page, person } = await meet(visit, t, undefined, { size: { width: 375, height: 812 } });
+  const openPanels = page.locator(":popover-open");
+  await pauseNoRender(page);
+
+  await person.goTo("Questions");
+  const library = page.getByRole("dialog", { name: "Library" });
+  await library.waitFor();
+  assert.equal(await openPanels.count(), 0, "an open menu would take the next Escape");
+  await page.keyboard.press("Escape");
+  await library.waitFor({ state: "detached" });
+
+  for (const place of ["Whiteboard", "Your cluster", "Learn", "Lab"]) {
+    await person.goTo(place);
+    assert.equal(await openPanels.count(), 0, place);
   }
 });
 

@@ -104,3 +104,11 @@ export function pauseEveryRender(page) {
     Date.now = () => now() + (lost += 17);
   });
 }
+
+/** Makes Yew render without a pause, as on the fastest machine: its clock stands still. @param {Page} page */
+export function pauseNoRender(page) {
+  return page.evaluate(() => {
+    const now = Date.now();
+    Date.now = () => now;
+  });
+}

@@ -128,7 +128,16 @@ fn control(label: Label, here: Label, way: &Way, class: Option<&'static str>) ->
     let (Label { name, title }, current) = (label, (label == here).then_some("page"));
     match way {
         Way::Press(onclick) => html! {
-            <button type="button" {class} {title} aria-current={current} popovertarget={class.and(Some(MORE))} {onclick}>
+            // By default, the browser would toggle the menu, and so open it again after a new dialog has closed it.
+            <button
+                type="button"
+                {class}
+                {title}
+                aria-current={current}
+                popovertarget={class.and(Some(MORE))}
+                popovertargetaction={class.and(Some("hide"))}
+                {onclick}
+            >
                 { name }
             </button>
         },
