@@ -1,4 +1,4 @@
-//! Measures calls at a follower, a snapshot over a long link, the memory for a large state, the bytes that its snapshots write,
+//! Measures calls at a follower, a rebuild over a long link, the memory for a large state, the bytes that its snapshots write,
 //! and the cost of encoding a state of structs. `docs/reference/benchmarks.md` has the results.
 //!
 //! `cargo run --release -p raftarium --example measure -- follower|snapshot|memory|writing|invoices MEGABYTES`
@@ -95,7 +95,7 @@ fn far(target: SocketAddr) -> Result<SocketAddr> {
     Ok(address)
 }
 
-/// Lets a distant learner fetch a snapshot of 100 MB.
+/// Rebuilds a distant learner with a state of 100 MB. The time includes the comparison of the states, and a new snapshot.
 fn snapshot(folder: &Folder) -> Result<()> {
     let (paths, listens) = (["1", "2"].map(|name| folder.join(name)), [(); 2].map(|()| free_address()));
     let line = |place: usize| raftarium::key(&paths[place], place as u64 + 1, far(listens[place])?.into(), "");
