@@ -371,6 +371,8 @@ fn the_answer_follows_the_state_of_the_cluster() {
 fn the_answer_repeats_the_voters_that_it_has_read() {
     let one = run("--voters 3", b"").stdout;
     assert!(one.starts_with("The cluster has 1 voter (S3).\n") && one.contains("1,2,3"), "{one}");
+    let named = run("--voters a", b"").stdout;
+    assert!(named.starts_with("The cluster has 1 voter (a).\n") && !named.contains("1,2,3"), "{named}");
     assert_eq!(
         report("--voters a,b --learners c", "")["summary"],
         "The cluster has 2 voters (a and b) and 1 learner (c)."

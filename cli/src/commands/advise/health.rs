@@ -62,13 +62,14 @@ impl Cluster {
             remarks.push(format!("This holds only if all {servers} run and can write to their disks."));
         }
 
+        let is_numbered = |id| self.name(id).strip_prefix('S').is_some_and(|number| number.parse::<u64>().is_ok());
         match &self.survey {
             Some(survey) => {
                 let known_down = Vec::from_iter(self.told_down.iter().map(|&id| &*self.server(id).id));
                 remarks.extend(survey.remarks(&known_down));
             }
             // `--voters 3` looks like a number of servers.
-            None if self.voters.len() == 1 && status.membership.all().len() == 1 => {
+            None if status.membership.all().len() == 1 && self.voters.iter().any(|&id| is_numbered(id)) => {
                 remarks.push("--voters names the servers, and doesn't count them. Three servers are 1,2,3.".to_owned());
             }
             None => {}
