@@ -129,6 +129,21 @@ fn the_last_lines_of_one_stopped_server_do_not_show_that_the_cluster_is_stopped(
     }
 }
 
+/// The line about the newer term is a late one from the server's earlier leadership.
+#[test]
+fn a_new_leader_that_goes_on_replicating_has_not_stepped_down_at_the_end_of_its_log() {
+    let report = with_seed(31047).report();
+    assert_eq!((report.ending, report.gaps.len()), (Ending::Leader, 1), "{}", report.text());
+}
+
+/// The stop of this server has ended the majority.
+#[test]
+fn the_log_of_a_stopped_server_does_not_show_that_the_leader_goes_on() {
+    let log = with_seed(2028).files.iter().filter(|(name, _)| name.contains("host3"));
+    let report = report(&Vec::from_iter(log.cloned()));
+    assert!(report.ending == Ending::Unknown && !report.state.contains("has a leader"), "{}", report.text());
+}
+
 #[test]
 fn the_first_sentence_and_the_outcome_agree() {
     use Outcome::{Failed, Unknown, Worked};

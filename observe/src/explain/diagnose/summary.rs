@@ -112,14 +112,18 @@ fn at_the_end(
     let at_least = if skipped.iter().all(Trouble::is_outage) { "" } else { "at least " };
     let after = format!("After {at_least}{}", count(outages, "outage", "outages"));
 
-    // The logs can end in the middle of a change of the leader.
+    // The logs can end in the middle of a change of the leader. A server that is down can't tell what happened next.
     let is_changing = cluster.history.leaders.last().is_some_and(|last| last.ended);
-    let ending = if is_changing { Ending::Unknown } else { Ending::Leader };
-    let state = match (is_changing, outages) {
-        (false, 0) => format!("{AT_THE_END}, the cluster has a leader"),
-        (false, _) => format!("{after}, the cluster has a leader at the end of the logs"),
-        (true, 0) => "The cluster had a leader, and the logs end before they show the next one".to_owned(),
-        (true, _) => format!("{after}, the logs end before they show the next leader"),
+    let has_witness =
+        cluster.servers.ids().any(|server| cluster.last_state(server).is_some_and(|last| last != State::Down));
+    let ending = if has_witness && !is_changing { Ending::Leader } else { Ending::Unknown };
+    let state = match (is_changing, has_witness, outages) {
+        (false, true, 0) => format!("{AT_THE_END}, the cluster has a leader"),
+        (false, true, _) => format!("{after}, the cluster has a leader at the end of the logs"),
+        (false, false, 0) => "The cluster had a leader".to_owned(),
+        (false, false, _) => format!("{after}, the cluster had a leader"),
+        (true, _, 0) => "The cluster had a leader, and the logs end before they show the next one".to_owned(),
+        (true, ..) => format!("{after}, the logs end before they show the next leader"),
     };
 
     match outages {

@@ -245,7 +245,11 @@ impl<'a> Walk<'a> {
     fn steps_down(&self, record: &Record) -> bool {
         let soon = record.at + ONE_CHANGE;
         let next = self.servers.all[self.me].between(record.at, soon);
-        self.log.end <= soon || next.iter().any(|next| matches!(next.fact, Fact::Role { .. }))
+
+        // The log can end before the line about the new role, but only a leader begins to replicate.
+        let replicates = |line: &Record| matches!(line.fact, Fact::Reachable(_)) && line.at > record.at;
+        let is_cut = self.log.end <= soon && !next.iter().any(replicates);
+        is_cut || next.iter().any(|next| matches!(next.fact, Fact::Role { .. }))
     }
 
     /// Returns the state of this server under a leader with this name.
