@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { captionsOf, FIGURES, fingerprint, fingerprintOfFigure, readSource, scenarioOf } from "./article.mjs";
+import { captionsOf, FIGURES, fingerprint, fingerprintOfFigure, PAGES, readSource, scenarioOf } from "./article.mjs";
 
 const translation = JSON.parse(readSource("zh-Hans.json"));
 
@@ -12,6 +12,21 @@ test("the still pictures were drawn from today's figures", () => {
   const stale = Object.keys(FIGURES).filter((name) => runs[name]?.source !== fingerprintOfFigure(name));
   assert.deepEqual(stale, [], "Draw them again, as docs/article/README.md describes.");
 });
+
+for (const language of Object.keys(PAGES)) {
+  test(`each figure of ${language}.md offers its narrow still to phones, and has a caption`, () => {
+    const blocks = readSource(`${language}.md`).split(/\r?\n\r?\n/);
+    for (const name of Object.keys(FIGURES)) {
+      const still = `stills/${language}/${name}`;
+      const place = blocks.findIndex((block) => block.includes(`${still}.svg`));
+      const lines = blocks[place]?.replace(/alt="[^"\n]+"/, 'alt="…"').split(/\s*\n\s*/);
+
+      const source = `<source media="(max-width: 700px)" srcset="${still}-narrow.svg">`;
+      assert.deepEqual(lines, ["<picture>", source, `<img src="${still}.svg" alt="…">`, "</picture>"]);
+      assert.match(blocks[place + 1], /^\*[^*]+\*$/, `${name} needs a caption in italics`);
+    }
+  });
+}
 
 test("no chapter has changed since its translation", () => {
   const chapters = readSource("en.md").split(/^##? /m).slice(1);

@@ -1,4 +1,4 @@
-// The links of all Markdown files work, and each published package has its README and licences.
+// The links of all Markdown files work, their captions stand below their pictures, and each published package has its README and licences.
 
 import assert from "node:assert/strict";
 import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { test } from "node:test";
 
 import ignore from "ignore";
 
-import { brokenLinks } from "../npm/markdown.mjs";
+import { brokenLinks, prose } from "../npm/markdown.mjs";
 import { read, repository } from "./scripts.mjs";
 
 const skipped = ignore({ ignorecase: false }).add(".git/").add(read(".gitignore"));
@@ -39,6 +39,29 @@ test("the relative links and anchors of all Markdown files resolve", () => {
 test("no link of a Markdown file needs a running server", () => {
   const pages = files.filter((file) => file.endsWith(".md"));
   assert.deepEqual(pages.filter((page) => /(\]\(|<|href=")https?:\/\/(127\.0\.0\.1|localhost)/.test(read(page))), []);
+});
+
+/**
+ * Returns the lines that GitHub would begin beside a picture, because it shows a line break within a paragraph as a space.
+ *
+ * @param {string} text Markdown without code blocks.
+ */
+function linesBesidePictures(text) {
+  const afterPicture = /(?:!\[.*\]\(.*\)|<img [^>]*>|<\/picture>) ?\n *(?!<\/)(\S.*)/g;
+  return Array.from(text.matchAll(afterPicture), ([, line]) => line);
+}
+
+test("no caption begins beside its picture", () => {
+  const pages = files.filter((file) => file.endsWith(".md"));
+  const beside = (page) => linesBesidePictures(prose(path.join(repository, page))).map((line) => `${page}: ${line}`);
+  assert.deepEqual(pages.flatMap(beside), [], "Put an empty line between the picture and its caption.");
+});
+
+test("a caption on the next line is found, for each form of a picture", () => {
+  for (const picture of ["![a](a.svg)", '<img src="a.svg">', '<picture>\n  <img src="a.svg">\n</picture>']) {
+    assert.deepEqual(linesBesidePictures(`${picture}\n*Caption*`), ["*Caption*"]);
+    assert.deepEqual(linesBesidePictures(`${picture}\n\n*Caption*`), []);
+  }
 });
 
 test("each page of the manual that a source file names exists", () => {

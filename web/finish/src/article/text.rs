@@ -2,7 +2,7 @@
 //!
 //! The Markdown has only forms that also read well in a repository:
 //!
-//! - A paragraph with a still picture, and a caption in italics below it, is a figure.
+//! - A `<picture>` with a still is a figure, and the next paragraph is its caption.
 //! - A block quote is a rule. Before the first chapter, it is a note that only readers of the repository need.
 //! - A write such as `x=2` gets the colour that its entry has in the nearest figure, and "term 2" the colour of that term.
 
@@ -50,7 +50,7 @@ impl<'a> Text<'a> {
         // A chapter can also recall a write from an earlier figure. The nearest figure with that write gives it its colour.
         let (mut names, mut rendered) = (Vec::new(), Vec::new());
         for part in [&introduction[..]].into_iter().chain(parts) {
-            names.splice(..0, part.iter().filter_map(figure_name));
+            names.splice(..0, part.iter().filter_map(Still::parse).map(|still| still.name));
             rendered.push(self.render(part, &names));
         }
         rendered
@@ -62,9 +62,14 @@ impl<'a> Text<'a> {
         while let [event, after @ ..] = rest {
             let until = |end: TagEnd| after.iter().position(|it| *it == Event::End(end)).unwrap_or(after.len());
             let (replacement, skipped) = match (event, after) {
-                (Event::Start(Tag::Paragraph), [image, ..]) if let Some(name) = figure_name(image) => {
+                (Event::Start(Tag::HtmlBlock), _)
+                    if let (picture, [_, Event::Start(Tag::Paragraph), ..]) =
+                        after.split_at(until(TagEnd::HtmlBlock))
+                        && let Some(still) = picture.iter().find_map(Still::parse) =>
+                {
                     let length = until(TagEnd::Paragraph);
-                    (Event::Html(self.figure(name, &after[..length], names).into()), length + 1)
+                    let caption = &after[picture.len() + 2..length];
+                    (Event::Html(self.figure(still, caption, names).into()), length + 1)
                 }
                 (Event::Start(Tag::Heading { level, .. }), [Event::Text(title), ..]) => {
                     (Event::Html(self.heading(*level, title).into()), until(TagEnd::Heading(*level)) + 1)
@@ -109,12 +114,8 @@ impl<'a> Text<'a> {
         )
     }
 
-    /// Returns a figure for the contents of its paragraph.
-    fn figure(&self, name: &str, paragraph: &[Event<'_>], figures: &[&str]) -> String {
-        let mut halves = paragraph.split(|event| *event == Event::End(TagEnd::Image));
-        let (image, caption) = (halves.next().unwrap_or_default(), halves.next().unwrap_or_default());
-        let words = image.iter().filter_map(|event| if let Event::Text(text) = event { Some(&**text) } else { None });
-        let alternative = escape_attribute(&words.collect::<String>()).into_owned();
+    /// Returns the figure that takes the place of a still picture and its caption.
+    fn figure(&self, Still { name, alternative }: Still<'_>, caption: &[Event<'_>], figures: &[&str]) -> String {
         let mut caption_html = String::new();
         html::push_html(&mut caption_html, caption.iter().map(|event| self.inline(event, figures)));
 
@@ -155,10 +156,23 @@ impl<'a> Text<'a> {
     }
 }
 
-/// Returns `terms` for the start of the image `stills/en/terms.svg`.
-fn figure_name<'e>(event: &'e Event<'_>) -> Option<&'e str> {
-    let Event::Start(Tag::Image { dest_url, .. }) = event else { return None };
-    dest_url.rsplit('/').next()?.strip_suffix(".svg")
+/// The `<img>` of a figure in the Markdown.
+#[derive(Clone, Copy)]
+struct Still<'e> {
+    /// The name of the figure, such as `terms` for `stills/en/terms.svg`.
+    name: &'e str,
+    /// The alternative text, as the HTML of an attribute.
+    alternative: &'e str,
+}
+
+impl<'e> Still<'e> {
+    /// Reads a line such as `<img src="stills/en/terms.svg" alt="…">`.
+    fn parse(event: &'e Event<'_>) -> Option<Self> {
+        let Event::Html(line) = event else { return None };
+        let attributes = line.trim().strip_prefix("<img src=\"stills/")?.strip_suffix("\">")?;
+        let (path, alternative) = attributes.split_once(".svg\" alt=\"")?;
+        Some(Self { name: path.rsplit('/').next()?, alternative })
+    }
 }
 
 /// Returns a text as HTML, in which servers such as "S1" and terms such as "term 2" are marked. The figures have no
