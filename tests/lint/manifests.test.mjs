@@ -18,7 +18,7 @@ test("an installation from git has the version and the entry points of the npm p
 });
 
 test("npm installs into no folder that Trunk watches, and Trunk copies no folder", () => {
-  const watched = JSON.parse(read("Trunk.toml").match(/^watch = (.*)/m)[1]);
+  const watched = JSON.parse(read("Trunk.toml").match(/^watch = ([^\]]*),\n\]/m)[1] + "]");
   for (const folder of watched.filter((name) => !path.extname(name))) {
     const files = readdirSync(path.join(repository, folder), { recursive: true });
     assert.deepEqual(files.filter((file) => path.basename(file) === "package-lock.json"), [], folder);

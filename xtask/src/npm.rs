@@ -8,12 +8,10 @@ use std::process::Command;
 use crate::error::{Error, Result};
 use crate::tools::{Tools, WASM};
 use crate::workspace::Profile;
-use crate::{fresh, process, steps, workspace};
+use crate::{fresh, process, site, steps, workspace};
 
 /// The folder of the package, with its package.json.
 pub(crate) const PACKAGE: &str = "web/js";
-/// The crate whose build script generates code.
-const GENERATED: &str = "raftarium-js";
 /// Options of `wasm-opt` for small downloads. By default, it inlines more functions and sorts them. The file is then
 /// slightly smaller, but 10 % larger after compression. Functions with similar names have similar code, so the last
 /// option saves 1 %. Rust keeps the first kilobyte of the memory free. `static/index.html` has the same options.
@@ -68,11 +66,11 @@ const fn tarballs(profile: Profile) -> &'static str {
 }
 
 fn build(tools: &Tools, profile: Profile) -> Result<()> {
-    let mut finish = tools.wasm_command("cargo")?;
-    process::run(finish.args("run --quiet --profile serve --package raftarium-finish -- package".split(' ')))?;
+    let mut finish = tools.wasm_command("cargo", profile)?;
+    process::run(finish.args(site::FINISH).arg("package"))?;
     steps::install_locked(&workspace::root().join("web"))?;
 
-    generate(tools, profile, GENERATED, "web/js/pkg/raftarium")?;
+    generate(tools, profile, "raftarium-js", "web/js/pkg/raftarium")?;
     generate(tools, profile, "raftarium-node-js", "web/js/node-pkg/raftarium_node")?;
     generate(tools, profile, "raftarium-explain-js", "web/js/explain-pkg/raftarium_explain")?;
     generate(tools, profile, "raftarium-check-js", "web/js/check-pkg/raftarium_check")?;
@@ -82,24 +80,14 @@ fn build(tools: &Tools, profile: Profile) -> Result<()> {
     process::run(Command::new("node").args(["web/pack/pack.mjs", tarballs(profile)]))
 }
 
-/// Builds only the simulator of the package, with the profile of `cargo xtask serve`, and returns its folder. This needs no Node.
-pub(crate) fn build_simulator(tools: &Tools) -> Result<PathBuf> {
-    compile(tools, Profile::Debug, GENERATED, "target/simulator/raftarium")?;
-    Ok(workspace::root().join("target/simulator"))
-}
-
 /// Compiles the crate `package`, and writes `output.js`, `output.d.ts` and `output_bg.wasm`.
 fn compile(tools: &Tools, profile: Profile, package: &str, output: &str) -> Result<()> {
     let (folder, name) = output.rsplit_once('/').expect("the output is in a folder");
-    let mut cargo = tools.wasm_command("cargo")?;
-    cargo.args(["rustc", "--package", package, "--lib", "--target", WASM, "--profile", profile.name()]);
-    // Generated code has an absolute path, which its panics would name. The other crates share their builds with the page.
-    if package == GENERATED {
-        cargo.arg("--").arg(format!("--remap-path-prefix={}=/raftarium", workspace::root().display()));
-    }
+    let mut cargo = tools.wasm_command("cargo", profile)?;
+    cargo.args(["build", "--package", package, "--lib", "--target", WASM, "--profile", profile.name()]);
     process::run(&mut cargo)?;
 
-    let mut bindgen = tools.wasm_command("wasm-bindgen")?;
+    let mut bindgen = tools.wasm_command("wasm-bindgen", profile)?;
     bindgen
         // Only the entry points say where the wasm is. Otherwise, bundlers would always copy the file.
         .args(["--target", "web", "--omit-default-module-path", "--out-name", name, "--out-dir", folder])
@@ -128,7 +116,7 @@ fn generate(tools: &Tools, profile: Profile, package: &str, output: &str) -> Res
     let mut inline = Command::new("node");
     inline.args(["web/pack/inline.mjs", &wasm, &format!("{output}_inline.js")]);
     if profile == Profile::Release {
-        let mut wasm_opt = tools.wasm_command("wasm-opt")?;
+        let mut wasm_opt = tools.wasm_command("wasm-opt", profile)?;
         process::run(wasm_opt.arg("-Oz").args(FOR_DOWNLOADS).args([&wasm, "-o", &wasm]))?;
         inline.arg("--small");
     }

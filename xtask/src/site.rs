@@ -14,29 +14,19 @@ use crate::{fresh, npm, process, say, workspace};
 /// The ports to try if the user names none. The first one is Trunk's default.
 const PORTS: std::ops::Range<u16> = 8080..8100;
 
-/// The variable that tells `web/finish` the folder of the simulator for the article's figures.
-const SIMULATOR: &str = "RAFTARIUM_SIMULATOR";
+/// The arguments of Cargo that run `web/finish`, as the hooks in Trunk.toml do.
+pub(crate) const FINISH: [&str; 7] = ["run", "--quiet", "--profile", "serve", "--package", "raftarium-finish", "--"];
 
-/// Builds the page, and serves it until interrupted.
+/// Provides the tools, and then runs `trunk serve` until it is interrupted.
 pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
+    // A port that is taken should not show only after minutes of building the tools.
+    choose_port(options.port)?;
     let mut tools = Tools::open()?;
-    tools.need_site_tools(Profile::Debug)?;
-    let port = match options.port {
-        Some(port) if is_free(port) => port,
-        Some(port) => {
-            return Err(Error::Missing {
-                what: format!("Another program uses port {port}"),
-                remedy: "Choose another port with --port, or leave the option out to use the first free port."
-                    .to_owned(),
-            });
-        }
-        None => PORTS.clone().find(|port| is_free(*port)).ok_or_else(|| Error::Missing {
-            what: format!("Other programs use all ports from {} to {}", PORTS.start, PORTS.end - 1),
-            remedy: "Choose a free port with --port.".to_owned(),
-        })?,
-    };
+    need_tools_to_serve(&mut tools)?;
+    let port = choose_port(options.port)?;
+
     // Without `--release`, the build skips wasm-opt and link-time optimization. The page is still fast enough.
-    let mut trunk = tools.wasm_command("trunk")?;
+    let mut trunk = tools.wasm_command("trunk", Profile::Debug)?;
     trunk.args(["serve", "--skip-version-check", "--port"]);
     trunk.arg(port.to_string());
     // Keep this build out of dist/, which is for releases: Trunk adds a script to a served page that reloads it.
@@ -46,10 +36,34 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
     }
     trunk.args(&options.trunk_arguments);
     say::note(format_args!(
-        "building the page (a few minutes the first time, then seconds). Open http://127.0.0.1:{port}/, and press Ctrl-C to stop"
+        "starting Trunk. When it says \"server listening\", open http://127.0.0.1:{port}/. Ctrl-C stops it"
     ));
-    trunk.env(SIMULATOR, npm::build_simulator(&tools)?);
     process::become_program(&mut trunk)
+}
+
+/// Provides the tools of a development build. While a tool is being built, the site already compiles beside it, because each
+/// of these builds has long phases that use only one core.
+fn need_tools_to_serve(tools: &mut Tools) -> Result<()> {
+    let mut prepare = tools.wasm_command("cargo", Profile::Debug)?;
+    prepare.args(FINISH).arg("prepare").env("TRUNK_PROFILE", "debug");
+
+    // Trunk begins with the same command, so it reports any failure, and then waits for a repair.
+    tools.need_site_tools_beside(Profile::Debug, || _ = process::run(&mut prepare))
+}
+
+/// Returns the port that the user wants, or else the first free port.
+fn choose_port(wanted: Option<u16>) -> Result<u16> {
+    match wanted {
+        Some(port) if is_free(port) => Ok(port),
+        Some(port) => Err(Error::Missing {
+            what: format!("Another program uses port {port}"),
+            remedy: "Choose another port with --port, or leave the option out to use the first free port.".to_owned(),
+        }),
+        None => PORTS.clone().find(|port| is_free(*port)).ok_or_else(|| Error::Missing {
+            what: format!("Other programs use all ports from {} to {}", PORTS.start, PORTS.end - 1),
+            remedy: "Choose a free port with --port.".to_owned(),
+        }),
+    }
 }
 
 /// Builds a static site in `dist/`: the page, the npm package, and `<raft-cluster>` as one script.
@@ -63,7 +77,7 @@ pub(crate) fn build(options: &BuildOptions) -> Result<()> {
 /// Like [`build`], with the caller's tools.
 pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()> {
     tools.need_site_tools(Profile::Release)?;
-    let mut trunk = tools.wasm_command("trunk")?;
+    let mut trunk = tools.wasm_command("trunk", Profile::Release)?;
     trunk.args(["build", "--release", "--skip-version-check"]);
     if let Some(url) = &options.public_url {
         trunk.arg("--public-url").arg(url);
@@ -74,7 +88,7 @@ pub(crate) fn build_with(tools: &mut Tools, options: &BuildOptions) -> Result<()
     let mut build = || {
         say::note("building the page and the npm package, some minutes");
         let tarball = npm::pack(tools, Profile::Release)?;
-        process::run(trunk.env(SIMULATOR, workspace::root().join(npm::PACKAGE).join("pkg")))?;
+        process::run(&mut trunk)?;
         let site = output_folder(&options.trunk_arguments);
         process::run(Command::new("node").arg("web/pack/downloads.mjs").arg(tarball).arg(site))
     };
@@ -101,11 +115,9 @@ fn output_folder(trunk_arguments: &[OsString]) -> String {
 /// Builds the page with the profile of [`serve`], but with its service worker and without the script that reloads it.
 pub(crate) fn build_for_tests(tools: &mut Tools) -> Result<()> {
     tools.need_site_tools(Profile::Debug)?;
-    let mut trunk = tools.wasm_command("trunk")?;
+    let mut trunk = tools.wasm_command("trunk", Profile::Debug)?;
     trunk.args(["build", "--skip-version-check", "--dist", folder(Profile::Debug)]);
-    fresh::unless_fresh("debug page", (), &[folder(Profile::Debug)], || {
-        process::run(trunk.env(SIMULATOR, npm::build_simulator(tools)?))
-    })
+    fresh::unless_fresh("debug page", (), &[folder(Profile::Debug)], || process::run(&mut trunk))
 }
 
 /// Returns the folder of the built page, inside the workspace.

@@ -3,10 +3,12 @@
 
 mod address;
 mod article;
+mod cargo;
 mod comments;
 mod files;
 mod header;
 mod library;
+mod modules;
 mod notices;
 mod offline;
 mod place;
@@ -25,7 +27,7 @@ pub use library::list;
 pub use questions::question_list;
 
 /// Rust's target for the page and the npm package.
-pub const TARGET: &str = "wasm32-unknown-unknown";
+const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The folders of `static` that the page loads on demand.
 const FOLDERS: [&str; 9] =
@@ -42,6 +44,21 @@ pub enum Profile {
     Release,
     /// Any other build. It works without Node, and then lacks "Build".
     Debug,
+}
+
+/// Stops a build at its start if its set-up is wrong, and compiles the modules of a development build.
+///
+/// # Errors
+///
+/// If the public address is invalid, if Rust's target for wasm is missing, or if a module doesn't compile.
+pub fn prepare(profile: Profile) -> io::Result<()> {
+    address::public_address()?;
+    modules::check_target()?;
+    match profile {
+        Profile::Debug => modules::compile_all(),
+        // The modules of a release have different profiles, so one call of Cargo can't compile them.
+        Profile::Release => Ok(()),
+    }
 }
 
 /// Finishes the page in `folder`.
@@ -72,15 +89,6 @@ pub fn finish(folder: &Path, profile: Profile) -> io::Result<()> {
     fs::write(folder.join("LICENSES.txt"), format!("{OTHER_NOTICES}\n\n{notices}"))?;
 
     offline::add_service_workers(folder)
-}
-
-/// Checks the public address, so that a mistake in it stops a build at its start.
-///
-/// # Errors
-///
-/// If the address is invalid.
-pub fn check_address() -> io::Result<()> {
-    address::public_address().map(drop)
 }
 
 /// Writes the public address and the licence notices of the npm package into `web/js`.

@@ -4,13 +4,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::process::{Command, Stdio};
-use std::{env, fs, io};
+use std::{fs, io};
 
 use serde_json::Value;
 
-use crate::TARGET;
 use crate::files::repository;
+use crate::{TARGET, cargo};
 
 /// The usual beginnings of the names of files with a licence or a notice.
 const FILE_NAMES: [&str; 6] = ["LICENSE", "LICENCE", "UNLICENSE", "COPYING", "COPYRIGHT", "NOTICE"];
@@ -24,7 +23,7 @@ following crates. The texts of their licences follow the list.
 /// Returns our own licences and the notices of all crates that these packages of the workspace contain.
 pub(crate) fn notices(packages: &[&str]) -> io::Result<String> {
     let compiled = compiled_crates(packages)?;
-    let metadata = cargo(&["metadata", "--format-version", "1", "--filter-platform", TARGET])?;
+    let metadata = cargo::output(&["metadata", "--format-version", "1", "--filter-platform", TARGET])?;
     let metadata: Value = serde_json::from_str(&metadata)?;
 
     // Many crates have the same text, which then appears only once.
@@ -76,7 +75,7 @@ fn notice_without_file(name: &str, package: &Value) -> io::Result<String> {
 fn compiled_crates(packages: &[&str]) -> io::Result<BTreeSet<String>> {
     let mut arguments = vec!["tree", "--target", TARGET, "--edges", "normal,no-proc-macro", "--prefix", "none"];
     arguments.extend(packages.iter().flat_map(|package| ["--package", package]));
-    Ok(cargo(&arguments)?.lines().map(|line| Vec::from_iter(line.split(' ').take(2)).join(" ")).collect())
+    Ok(cargo::output(&arguments)?.lines().map(|line| Vec::from_iter(line.split(' ').take(2)).join(" ")).collect())
 }
 
 fn licence_texts(folder: &Path) -> io::Result<BTreeSet<String>> {
@@ -89,15 +88,6 @@ fn licence_texts(folder: &Path) -> io::Result<BTreeSet<String>> {
         }
     }
     Ok(texts)
-}
-
-fn cargo(arguments: &[&str]) -> io::Result<String> {
-    let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    let output = cargo.args(arguments).arg("--quiet").current_dir(repository()).stderr(Stdio::inherit()).output()?;
-    if !output.status.success() {
-        return Err(io::Error::other(format!("`cargo {}` has ended with {}", arguments.join(" "), output.status)));
-    }
-    String::from_utf8(output.stdout).map_err(io::Error::other)
 }
 
 #[cfg(test)]

@@ -16,6 +16,7 @@ use std::process::Command;
 
 use crate::error::Result;
 use crate::tools::{Tools, WASM};
+use crate::workspace::Profile;
 use crate::{process, workspace};
 
 /// The workspace of the other Raft libraries.
@@ -96,7 +97,8 @@ fn build_native_and_wasm(package: &str, example: &str) -> Result<()> {
     let tools = Tools::open()?;
     tools.need_node()?;
     tools.need_rust_target(WASM)?;
-    build(&mut tools.wasm_command("cargo")?, &["--package", package, "--example", example, "--target", WASM])
+    let mut cargo = tools.wasm_command("cargo", Profile::Release)?;
+    build(&mut cargo, &["--package", package, "--example", example, "--target", WASM])
 }
 
 /// Returns the file of a native program after its build.

@@ -42,11 +42,6 @@ impl Folder {
         Ok(folder)
     }
 
-    /// Returns the path of the folder.
-    pub(super) fn path(&self) -> &Path {
-        &self.root
-    }
-
     /// Returns the folder of `tool` if its installation is complete.
     pub(super) fn installed(&self, tool: &str) -> Option<PathBuf> {
         let folder = self.root.join(tool);

@@ -1,6 +1,6 @@
 //! Finds or installs the tools that the commands need.
 //!
-//! A tool on PATH is used if it has the right version. Other tools are installed into one folder per user, which
+//! A tool on PATH is used if its version fits. Other tools are installed into one folder per user, which
 //! survives `cargo clean`. Only rustup writes to another place, when it adds a target. Users install the packages of
 //! their system themselves, such as Node and a browser.
 
@@ -10,14 +10,16 @@ mod node;
 mod oldest_rust;
 mod program;
 mod rust_target;
+mod version;
 
-use std::env;
-use std::path::{Path, PathBuf};
+use std::path::{self, Path, PathBuf};
 use std::process::Command;
+use std::time::Instant;
+use std::{env, thread};
 
 use crate::error::{Error, Result};
 use crate::workspace::Profile;
-use crate::{process, say};
+use crate::{process, say, workspace};
 use folder::Folder;
 use program::Program;
 
@@ -48,34 +50,59 @@ impl Tools {
         self.omits_public_address
     }
 
-    /// Provides the tools that Trunk needs to build the page.
+    /// Provides Trunk, and the tools that it needs to build the page.
     pub(crate) fn need_site_tools(&mut self, profile: Profile) -> Result<()> {
-        self.need_wasm_tools(profile)?;
+        self.need_site_tools_beside(profile, || {})
+    }
 
-        // Building Trunk takes longer than building the page, so a machine with micromamba first tries the finished program.
-        let trunk = Program::trunk();
-        if self.folder.installed(&trunk.folder()).is_none()
-            && !trunk.is_on_path()
-            && process::find("micromamba").is_some()
-            && let Err(reason) = self.folder.install(&trunk.folder(), |place| trunk.install_with_micromamba(place))
-        {
-            say::note(format_args!("{reason} Building Trunk instead."));
-        }
-        self.need(&trunk)?;
+    /// Like [`Self::need_site_tools`]. If a tool is missing, `work` runs during its installation.
+    pub(crate) fn need_site_tools_beside(&mut self, profile: Profile, work: impl FnOnce()) -> Result<()> {
+        self.need_rust_target(WASM)?;
+        let mut programs = self.wasm_programs(profile)?;
+        programs.push(self.choose_trunk()?);
+
+        self.need(&programs, work)?;
         self.folder.write_env(&self.path)
     }
 
     /// Provides the standard library for wasm and `wasm-bindgen`, and `wasm-opt` for a release.
     pub(crate) fn need_wasm_tools(&mut self, profile: Profile) -> Result<()> {
         self.need_rust_target(WASM)?;
-        self.need(&Program::bindgen()?)?;
+        self.need(&self.wasm_programs(profile)?, || {})
+    }
+
+    fn wasm_programs(&self, profile: Profile) -> Result<Vec<Program>> {
+        let mut programs = vec![Program::bindgen()?];
 
         // Once it is installed, `env.sh` keeps offering it.
         let wasm_opt = Program::wasm_opt()?;
         if profile == Profile::Release || self.folder.installed(&wasm_opt.folder()).is_some() {
-            self.need(&wasm_opt)?;
+            programs.push(wasm_opt);
         }
-        Ok(())
+        Ok(programs)
+    }
+
+    /// Returns the Trunk that is ready soonest. Building Trunk takes longer than building the site, so a finished program comes
+    /// first, even if it is older.
+    fn choose_trunk(&self) -> Result<Program> {
+        let (latest, finished) = (Program::latest_trunk()?, Program::finished_trunk()?);
+        if !self.is_missing(&latest) {
+            return Ok(latest);
+        }
+        if !self.is_missing(&finished) {
+            return Ok(finished);
+        }
+        if process::find("micromamba").is_none() {
+            return Ok(latest);
+        }
+
+        match self.install(&finished) {
+            Ok(()) => Ok(finished),
+            Err(reason) => {
+                say::note(format_args!("{reason} Building Trunk instead."));
+                Ok(latest)
+            }
+        }
     }
 
     /// Provides the standard library for `target`.
@@ -107,8 +134,9 @@ impl Tools {
     /// Provides `cargo-semver-checks`, and returns a command that runs it.
     pub(crate) fn semver_checks(&mut self) -> Result<Command> {
         let program = Program::semver_checks();
-        self.need(&program)?;
-        Ok(self.command(program.name))
+        let name = program.name;
+        self.need(&[program], || {})?;
+        Ok(self.command(name))
     }
 
     /// Whether this machine has libclang.
@@ -117,7 +145,7 @@ impl Tools {
     }
 
     /// Returns a command that runs `program` with these tools on its PATH, for builds that target wasm.
-    pub(crate) fn wasm_command(&self, program: &str) -> Result<Command> {
+    pub(crate) fn wasm_command(&self, program: &str, profile: Profile) -> Result<Command> {
         let inherited = env::var_os("PATH").unwrap_or_default();
         let folders = self.path.iter().cloned().chain(env::split_paths(&inherited));
         let path = env::join_paths(folders)
@@ -132,8 +160,11 @@ impl Tools {
         if self.omits_public_address {
             command.env("RAFTARIUM_ADDRESS", "");
         }
-        // Only for wasm: Trunk also runs native programs, which should not be compiled again.
-        command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", self.without_our_paths());
+        // A development build has no flags, so that it shares its results with plain `trunk serve`. The flags of a release
+        // are only for wasm, because Trunk also runs native programs, which should not be compiled again.
+        if profile == Profile::Release {
+            command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", without_our_paths());
+        }
         Ok(command)
     }
 
@@ -148,59 +179,54 @@ impl Tools {
         Command::new(found.unwrap_or_else(|| program.into()))
     }
 
-    /// Returns flags that keep the folders of this machine out of the output. Panics name their source files. Cargo
-    /// splits the flags at spaces, so folders with spaces stay in.
-    ///
-    /// Our own sources have relative paths. A flag for them would keep clones from sharing built libraries.
-    fn without_our_paths(&self) -> String {
-        let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
-        let folders = [(home.as_deref(), "cargo"), (Some(self.folder.path()), "tools")];
-        let flag = |(folder, name): (Option<&Path>, &str)| {
-            let folder = folder?.to_str().filter(|folder| !folder.contains(' '))?;
-            Some(format!("--remap-path-prefix={folder}=/{name}"))
-        };
-        folders.into_iter().filter_map(flag).collect::<Vec<_>>().join(" ")
+    /// Installs the missing `programs` at the same time, and runs `work` meanwhile. Then puts all of them on the PATH of later
+    /// commands.
+    fn need(&mut self, programs: &[Program], work: impl FnOnce()) -> Result<()> {
+        let missing = Vec::from_iter(programs.iter().filter(|program| self.is_missing(program)));
+        if !missing.is_empty() {
+            let tools = &*self;
+            thread::scope(|scope| {
+                let installations =
+                    Vec::from_iter(missing.iter().map(|&program| scope.spawn(|| tools.install(program))));
+                work();
+                installations.into_iter().try_for_each(|thread| thread.join().expect("installations don't panic"))
+            })?;
+        }
+
+        for program in programs {
+            // A program that the folder lacks is already on PATH.
+            let Some(place) = self.folder.installed(&program.folder()) else { continue };
+            let folder = program.find_in(&place).ok_or_else(|| Error::Missing {
+                what: format!("{} has no {}", place.display(), program.name),
+                remedy: "Remove this folder, and try again.".to_owned(),
+            })?;
+            if !self.path.contains(&folder) {
+                self.path.push(folder);
+            }
+        }
+        Ok(())
     }
 
-    /// Finds `program` or installs it, and puts its folder on the PATH of later commands.
-    fn need(&mut self, program: &Program) -> Result<()> {
-        let name = program.folder();
-        let place = match self.folder.installed(&name) {
-            Some(place) => place,
-            None if program.is_on_path() => return Ok(()),
-            None => self.folder.install(&name, |place| program.install(place))?,
-        };
-        let folder = program.find_in(&place).ok_or_else(|| Error::Missing {
-            what: format!("{} has no {}", place.display(), program.name),
-            remedy: "Remove this folder, and try again.".to_owned(),
-        })?;
-        if !self.path.contains(&folder) {
-            self.path.push(folder);
-        }
+    fn is_missing(&self, program: &Program) -> bool {
+        self.folder.installed(&program.folder()).is_none() && !program.is_on_path()
+    }
+
+    fn install(&self, program: &Program) -> Result<()> {
+        let start = Instant::now();
+        self.folder.install(&program.folder(), |place| program.install(place))?;
+        say::note(format_args!("{} is ready after {}", program.name, say::duration(start.elapsed())));
         Ok(())
     }
 }
 
-/// Whether `output` contains the version as a whole word.
-fn says_version(output: &str, version: &str) -> bool {
-    output.split_whitespace().any(|word| word == version)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_complete_version_matches() {
-        for (output, version, expected) in [
-            ("trunk 0.21.14\n", "0.21.14", true),
-            ("trunk 0.21.14\n", "0.21.1", false),
-            ("wasm-bindgen 0.2.130 (abc)", "0.2.130", true),
-            ("wasm-opt version 132 (version_132)", "132", true),
-            ("wasm-opt version 1321", "132", false),
-            ("", "132", false),
-        ] {
-            assert_eq!(says_version(output, version), expected, "{output} {version}");
-        }
-    }
+/// Returns flags that keep the folders of this machine out of a release. Panics name their source files, and libraries and
+/// generated code have absolute paths. Cargo splits the flags at spaces, so folders with spaces stay in.
+fn without_our_paths() -> String {
+    let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
+    let folders = [(home, "cargo"), (path::absolute(workspace::build_folder()).ok(), "target")];
+    let flag = |(folder, name): (Option<PathBuf>, &str)| {
+        let folder = folder?.into_os_string().into_string().ok().filter(|folder| !folder.contains(' '))?;
+        Some(format!("--remap-path-prefix={folder}=/{name}"))
+    };
+    folders.into_iter().filter_map(flag).collect::<Vec<_>>().join(" ")
 }

@@ -7,12 +7,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{node, says_version};
+use super::node;
+use super::version::Fits;
 use crate::error::{Error, Result};
 use crate::{process, say, workspace};
 
-/// The newest version of Trunk that conda-forge has, which saves a build of eight minutes.
-const TRUNK: &str = "0.21.14";
+/// The version of Trunk that xtask builds.
+const LATEST_TRUNK: &str = "0.22.1";
+/// The newest version of Trunk that conda-forge has.
+const FINISHED_TRUNK: &str = "0.21.14";
 
 /// A program in the version that this repository needs.
 #[derive(Debug)]
@@ -21,58 +24,90 @@ pub(super) struct Program {
     pub(super) name: &'static str,
     /// The name of the project, and of its folder among the tools.
     project: &'static str,
+    /// The version that xtask installs.
     version: String,
+    /// The versions on PATH that make an installation unnecessary.
+    fits: Fits,
     registry: Registry,
 }
 
 /// The source of a program.
 #[derive(Debug)]
 enum Registry {
-    /// Builds the crate with these options, which takes some minutes.
-    Crates { package: &'static str, options: &'static [&'static str], minutes: u8 },
+    /// Builds the crate.
+    Crates(Recipe),
     /// Installs the package.
     Npm { package: &'static str },
+    /// Installs the finished program with micromamba.
+    CondaForge,
+}
+
+/// The way to build a program from its crate.
+#[derive(Debug)]
+struct Recipe {
+    package: &'static str,
+    /// The options of `cargo install`.
+    options: &'static [&'static str],
+    /// The libraries in which the program spends its time. Optimizing the others would take longer than it ever saves.
+    optimized: &'static [&'static str],
+    /// The usual duration on two cores.
+    minutes: u8,
 }
 
 impl Program {
-    /// `wasm-bindgen`, which generates the JavaScript around the wasm. It must have the version of the crate.
-    pub(super) fn bindgen() -> Result<Self> {
-        Ok(Self {
-            name: "wasm-bindgen",
-            project: "wasm-bindgen",
-            version: workspace::locked_version("wasm-bindgen")?,
-            // Without `--locked`, because its lock file names a version of a crate that was yanked. Only its test runner needs
-            // the default feature, TLS.
-            registry: Registry::Crates {
-                package: "wasm-bindgen-cli",
-                options: &["--bin", "wasm-bindgen", "--no-default-features"],
-                minutes: 3,
-            },
-        })
+    /// A program that must have exactly this version.
+    fn exact(name: &'static str, project: &'static str, version: &str, registry: Registry) -> Self {
+        Self { name, project, version: version.to_owned(), fits: Fits::Exactly(version.to_owned()), registry }
     }
 
-    /// Trunk, which builds and serves the page.
-    pub(super) fn trunk() -> Self {
-        let registry = Registry::Crates { package: "trunk", options: &["--locked"], minutes: 8 };
-        Self { name: "trunk", project: "trunk", version: TRUNK.to_owned(), registry }
+    /// `wasm-bindgen`, which generates the JavaScript around the wasm. It must have the version of the crate.
+    pub(super) fn bindgen() -> Result<Self> {
+        let registry = Registry::Crates(Recipe {
+            package: "wasm-bindgen-cli",
+            // Without `--locked`, because its lock file names a version of a crate that was yanked. Only its test runner
+            // needs the default feature, TLS.
+            options: &["--bin", "wasm-bindgen", "--no-default-features"],
+            // Trunk runs it on all modules after each edit, which would otherwise take five times as long.
+            optimized: &["rustc-demangle", "walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
+            minutes: 3,
+        });
+        Ok(Self::exact("wasm-bindgen", "wasm-bindgen", &workspace::locked_version("wasm-bindgen")?, registry))
+    }
+
+    /// Trunk, which builds and serves the page, from its sources.
+    pub(super) fn latest_trunk() -> Result<Self> {
+        // This leaves out the check for updates. Trunk doesn't compile without a library for TLS.
+        let options = &["--locked", "--no-default-features", "--features", "rustls"];
+        Self::trunk(LATEST_TRUNK, Registry::Crates(Recipe { package: "trunk", options, optimized: &[], minutes: 6 }))
+    }
+
+    /// Trunk as a finished program.
+    pub(super) fn finished_trunk() -> Result<Self> {
+        Self::trunk(FINISHED_TRUNK, Registry::CondaForge)
+    }
+
+    fn trunk(version: &str, registry: Registry) -> Result<Self> {
+        let requirement = workspace::pinned("Trunk.toml", "trunk-version")?;
+        let fits = Fits::at_least(&requirement).ok_or_else(|| {
+            Error::Repository(format!(
+                "`trunk-version` in Trunk.toml is {requirement:?}, but must have the form \">=0.21\""
+            ))
+        })?;
+        Ok(Self { name: "trunk", project: "trunk", version: version.to_owned(), fits, registry })
     }
 
     /// `wasm-opt`, which reduces the size of the wasm, in the version of Trunk.toml.
     pub(super) fn wasm_opt() -> Result<Self> {
         let pinned = workspace::pinned("Trunk.toml", "wasm_opt")?;
-        Ok(Self {
-            name: "wasm-opt",
-            project: "binaryen",
-            version: pinned.trim_start_matches("version_").to_owned(),
-            registry: Registry::Npm { package: "binaryen" },
-        })
+        let registry = Registry::Npm { package: "binaryen" };
+        Ok(Self::exact("wasm-opt", "binaryen", pinned.trim_start_matches("version_"), registry))
     }
 
     /// `cargo-semver-checks`. It reads the output of rustdoc, so a newer compiler can need a newer version.
     pub(super) fn semver_checks() -> Self {
         let name = "cargo-semver-checks";
-        let registry = Registry::Crates { package: name, options: &["--locked"], minutes: 15 };
-        Self { name, project: name, version: "0.51.0".to_owned(), registry }
+        let recipe = Recipe { package: name, options: &["--locked"], optimized: &[], minutes: 15 };
+        Self::exact(name, name, "0.52.0", Registry::Crates(recipe))
     }
 
     /// Returns the name of the program's folder among the tools.
@@ -80,10 +115,16 @@ impl Program {
         format!("{}-{}", self.project, self.version)
     }
 
-    /// Whether PATH has the program in the right version.
+    /// Whether PATH has the program in a version that fits.
     pub(super) fn is_on_path(&self) -> bool {
-        let output = process::probe(Command::new(self.name).arg("--version"));
-        output.is_some_and(|output| says_version(&output, &self.version))
+        self.runs_from(self.name.as_ref())
+    }
+
+    /// Whether `file` runs, and reports a version that fits.
+    fn runs_from(&self, file: &Path) -> bool {
+        // Trunk 0.21 refuses the usual value of this variable.
+        let output = process::probe(Command::new(file).arg("--version").env_remove("NO_COLOR"));
+        output.is_some_and(|output| self.fits.is_reported_in(&output))
     }
 
     /// Returns the folder below `place` that contains the program. It depends on the source.
@@ -94,9 +135,8 @@ impl Program {
     }
 
     /// Installs the finished program from conda-forge into `place`. Without its dependencies, nothing else gets on PATH.
-    pub(super) fn install_with_micromamba(&self, place: &Path) -> Result<()> {
+    fn install_with_micromamba(&self, place: &Path) -> Result<()> {
         let Self { name, project, version, .. } = self;
-        say::note(format_args!("installing {name} {version} from conda-forge, a few seconds"));
 
         // micromamba wants to create the folder itself.
         fs::remove_dir(place).map_err(Error::file("removing an empty folder"))?;
@@ -105,16 +145,22 @@ impl Program {
         process::run(micromamba.arg(place).arg(format!("{project}=={version}")))?;
 
         // It may need libraries that this system lacks.
-        process::output(Command::new(place.join("bin").join(name)).arg("--version")).map(drop)
+        if self.runs_from(&place.join("bin").join(name)) {
+            return Ok(());
+        }
+        Err(Error::Repository(format!("The {name} of conda-forge doesn't run on this machine")))
     }
 
     /// Installs the program from its registry into `place`.
     pub(super) fn install(&self, place: &Path) -> Result<()> {
         let Self { name, version, .. } = self;
-        match self.registry {
-            Registry::Crates { package, options, minutes } => {
-                say::note(format_args!("building {name} {version}, about {minutes} minutes, once"));
-                cargo_install(place, &format!("{package}@{version}"), options)
+        match &self.registry {
+            Registry::Crates(recipe) => {
+                say::note(format_args!(
+                    "building {name} {version}, once. This adds about {} minutes on two cores",
+                    recipe.minutes
+                ));
+                cargo_install(place, recipe, version)
             }
             Registry::Npm { package } => {
                 node::check()?;
@@ -123,19 +169,26 @@ impl Program {
                 npm.args(["install", "--silent", "--no-audit", "--no-fund", "--prefix"]).arg(place);
                 process::run(npm.arg(format!("{package}@{version}")))
             }
+            Registry::CondaForge => {
+                say::note(format_args!("installing {name} {version} from conda-forge, a few seconds"));
+                self.install_with_micromamba(place)
+            }
         }
     }
 }
 
 /// Installs the programs of a crate into `place/bin`.
 ///
-/// The programs run only briefly, so this skips optimizations and takes a third of the time.
-fn cargo_install(place: &Path, package: &str, options: &[&str]) -> Result<()> {
+/// The programs run only briefly, so this skips most optimizations and takes a third of the time.
+fn cargo_install(place: &Path, recipe: &Recipe, version: &str) -> Result<()> {
     let build = place.join("build");
+    let optimize = |library| format!("--config=profile.release.package.{library}.opt-level=1");
+
     let mut cargo = Command::new("cargo");
     cargo
-        .args(["install", "--quiet", package])
-        .args(options)
+        .args(["install", "--quiet", &format!("{}@{version}", recipe.package)])
+        .args(recipe.options)
+        .args(recipe.optimized.iter().map(optimize))
         .arg("--root")
         .arg(place)
         // Outside this repository, its cargo settings do not apply.
@@ -148,4 +201,16 @@ fn cargo_install(place: &Path, package: &str, options: &[&str]) -> Result<()> {
         .env_remove("CARGO_ENCODED_RUSTFLAGS");
     process::run(&mut cargo)?;
     fs::remove_dir_all(&build).map_err(Error::file("removing a build folder"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn trunk_toml_accepts_each_trunk_that_xtask_installs() {
+        for trunk in [Program::latest_trunk(), Program::finished_trunk()].map(Result::unwrap) {
+            assert!(trunk.fits.is_reported_in(&trunk.version), "{trunk:?}");
+        }
+    }
 }

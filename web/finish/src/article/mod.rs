@@ -1,7 +1,7 @@
 //! Publishes the article of `docs/article` in the folder `read`, with a page for each language.
 //!
 //! The text and the still pictures are plain HTML. The live figures are the files of the npm package's element, without a
-//! bundler. Their simulator takes minutes to compile, so only `cargo xtask` provides it.
+//! bundler, and the package's simulator, which Trunk has built.
 
 mod edition;
 mod page;
@@ -10,7 +10,7 @@ mod tests;
 mod text;
 
 use std::path::{Path, PathBuf};
-use std::{env, fs, io};
+use std::{fs, io};
 
 use serde_json::Value;
 
@@ -20,15 +20,9 @@ use crate::files::{copy_folder, read_json, repository};
 
 /// The folder of the article in the site.
 pub(crate) const FOLDER: &str = "read";
-/// The variable in which `cargo xtask` names the folder with the simulator of the npm package.
-const SIMULATOR: &str = "RAFTARIUM_SIMULATOR";
-
-/// Whether the site has the simulator that makes the figures live.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Figures {
-    Live,
-    Still,
-}
+/// The files of the simulator, with the names that Trunk gives them and the names that they have in the npm package.
+const SIMULATOR: [(&str, &str); 2] =
+    [("raftarium-js.js", "raftarium.js"), ("raftarium-js_bg.wasm", "raftarium_bg.wasm")];
 
 fn sources() -> PathBuf {
     repository().join("docs/article")
@@ -42,23 +36,17 @@ pub(crate) fn pages() -> impl Iterator<Item = String> {
 /// Adds the article to the site in `root`. `address` is the public address, or empty.
 pub(crate) fn add_article(root: &Path, address: &str) -> io::Result<()> {
     let folder = root.join(FOLDER);
-    let figures = match env::var_os(SIMULATOR) {
-        Some(simulator) => add_element(&folder.join("element"), simulator.as_ref(), address).map(|()| Figures::Live)?,
-        None => Figures::Still,
-    };
+    add_element(&folder.join("element"), root, address)?;
     fs::write(root.join("lessons/chapters.json"), chapter_list()?)?;
-    publish(&folder, figures, address)
+    publish(&folder, address)
 }
 
-fn publish(folder: &Path, figures: Figures, address: &str) -> io::Result<()> {
+fn publish(folder: &Path, address: &str) -> io::Result<()> {
     let editions = Edition::read_all()?;
     for edition in &editions {
         copy_folder(&sources().join("stills").join(edition.language), &folder.join("stills").join(edition.language))?;
         edition.write_figures(&folder.join("figures").join(edition.language))?;
-        fs::write(
-            folder.join(edition::page_of(edition.language)),
-            page::render(edition, &editions, figures, address)?,
-        )?;
+        fs::write(folder.join(edition::page_of(edition.language)), page::render(edition, &editions, address)?)?;
     }
 
     // The article has its own service worker, which stores only the files of this folder.
@@ -68,8 +56,8 @@ fn publish(folder: &Path, figures: Figures, address: &str) -> io::Result<()> {
     Ok(())
 }
 
-/// Copies the modules of `raftarium/element`, and the generated files in `simulator`.
-fn add_element(folder: &Path, simulator: &Path, address: &str) -> io::Result<()> {
+/// Copies the modules of `raftarium/element` into `folder`, and moves the simulator there from the site's `root`.
+fn add_element(folder: &Path, root: &Path, address: &str) -> io::Result<()> {
     let package = repository().join("web/js");
     for name in ["element", "shell"] {
         copy_folder(&package.join(name), &folder.join(name))?;
@@ -79,8 +67,8 @@ fn add_element(folder: &Path, simulator: &Path, address: &str) -> io::Result<()>
     }
 
     fs::create_dir_all(folder.join("pkg"))?;
-    for name in ["raftarium.js", "raftarium_bg.wasm"] {
-        fs::copy(simulator.join(name), folder.join("pkg").join(name))?;
+    for (built, packed) in SIMULATOR {
+        fs::rename(root.join(built), folder.join("pkg").join(packed))?;
     }
     fs::write(folder.join("pkg/address.js"), address_module(address)?)
 }

@@ -8,14 +8,14 @@ use serde_json::Value;
 
 use super::edition::{Edition, page_of};
 use super::text::Text;
-use super::{FOLDER, Figures, sources};
+use super::{FOLDER, sources};
 use crate::comments::shorten_style;
 use crate::files::{read_json, source};
 use crate::header::header;
 
 /// Returns the page of `edition`, which links to the other `editions`. `address` is the public address, or empty.
-pub(super) fn render(edition: &Edition, editions: &[Edition], figures: Figures, address: &str) -> io::Result<String> {
-    let mut parts = Text::new(edition, figures)?.parts().into_iter();
+pub(super) fn render(edition: &Edition, editions: &[Edition], address: &str) -> io::Result<String> {
+    let mut parts = Text::new(edition)?.parts().into_iter();
     let introduction = parts.next().unwrap_or_default();
     let list = read_json(&sources().join("chapters.json"))?;
     let (mut contents, mut chapters) = (String::new(), String::new());
@@ -36,17 +36,11 @@ pub(super) fn render(edition: &Edition, editions: &[Edition], figures: Figures, 
     }
 
     let word = |key| edition.word(key);
-    let (script, notes) = match figures {
-        Figures::Live => (
-            r#"<script type="module" src="article.js"></script>"#,
-            format!(
-                r#"<noscript><p class="note">{}</p></noscript><p class="note" id="failure" role="status" hidden>{}</p>"#,
-                word("needs_scripts"),
-                word("needs_reload")
-            ),
-        ),
-        Figures::Still => ("", format!(r#"<p class="note">{}</p>"#, word("needs_build"))),
-    };
+    let notes = format!(
+        r#"<noscript><p class="note">{}</p></noscript><p class="note" id="failure" role="status" hidden>{}</p>"#,
+        word("needs_scripts"),
+        word("needs_reload")
+    );
     let translated =
         if edition.is_translation() { format!(r#"<p class="note">{}</p>"#, word("translated")) } else { String::new() };
     let address = escape_attribute(address);
@@ -76,7 +70,7 @@ pub(super) fn render(edition: &Edition, editions: &[Edition], figures: Figures, 
 <link rel="preload" href="inter.woff2" as="font" type="font/woff2" crossorigin>
 <style>
 {style}</style>
-{script}
+<script type="module" src="article.js"></script>
 </head>
 <body>
 {header}

@@ -2,9 +2,9 @@ use super::text::mark_names;
 use super::*;
 
 /// Returns the published folder, and the page of each language.
-fn published(figures: Figures) -> (tempfile::TempDir, Vec<String>) {
+fn published() -> (tempfile::TempDir, Vec<String>) {
     let folder = tempfile::tempdir().expect("a folder");
-    publish(folder.path(), figures, "").expect("the files of the repository");
+    publish(folder.path(), "").expect("the files of the repository");
     let pages = pages().map(|page| fs::read_to_string(folder.path().join(page)).expect("a page")).collect();
     (folder, pages)
 }
@@ -15,7 +15,7 @@ fn values<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
 
 #[test]
 fn each_file_and_anchor_that_a_page_names_exists() {
-    let (folder, pages) = published(Figures::Live);
+    let (folder, pages) = published();
     for page in &pages {
         for file in ["src", "srcset", "lesson", "words"].into_iter().flat_map(|attribute| values(page, attribute)) {
             assert!(folder.path().join(file).is_file(), "{file}");
@@ -29,7 +29,7 @@ fn each_file_and_anchor_that_a_page_names_exists() {
 
 #[test]
 fn all_languages_have_the_same_anchors_and_figures() {
-    let (_folder, pages) = published(Figures::Live);
+    let (_folder, pages) = published();
     let looks = read_json(&sources().join("figures.json")).expect("the list");
     for page in &pages {
         assert_eq!(values(page, "id"), values(&pages[0], "id"));
@@ -41,17 +41,8 @@ fn all_languages_have_the_same_anchors_and_figures() {
 }
 
 #[test]
-fn a_page_without_the_simulator_says_how_to_get_it_and_loads_no_script() {
-    let (_folder, pages) = published(Figures::Still);
-    for page in pages {
-        assert_eq!(page.matches("cargo xtask serve").count(), 1);
-        assert!(!page.contains("<script"));
-    }
-}
-
-#[test]
 fn a_write_has_the_colour_of_its_entry_in_the_same_chapter() {
-    let (_folder, pages) = published(Figures::Still);
+    let (_folder, pages) = published();
     let chapter = |id: &str| pages[0].split("<section>").find(|it| it.contains(&format!("<h2 id=\"{id}\""))).expect(id);
     assert!(chapter("who-may-lead").contains("<code class=\"t1\">x=2</code>"));
     assert!(chapter("figure-8").contains("<code class=\"t2\">x=2</code>"));

@@ -14,7 +14,7 @@ use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd, html};
 use serde_json::Value;
 
 use super::edition::{Edition, anchor_of};
-use super::{Figures, sources};
+use super::sources;
 use crate::files::read_json;
 
 /// The widest window, in `em`, that gets the narrow figures. `article.css` has the same number.
@@ -22,7 +22,6 @@ const NARROW_MAX: &str = "39.99em";
 
 pub(super) struct Text<'a> {
     edition: &'a Edition,
-    figures: Figures,
     /// The attributes and the heights of each figure.
     looks: Value,
     /// What the script that draws the stills has found in the run of each figure.
@@ -30,10 +29,10 @@ pub(super) struct Text<'a> {
 }
 
 impl<'a> Text<'a> {
-    pub(super) fn new(edition: &'a Edition, figures: Figures) -> io::Result<Self> {
+    pub(super) fn new(edition: &'a Edition) -> io::Result<Self> {
         let (looks, runs) =
             (read_json(&sources().join("figures.json"))?, read_json(&sources().join("stills/runs.json"))?);
-        Ok(Self { edition, figures, looks, runs })
+        Ok(Self { edition, looks, runs })
     }
 
     /// Returns the introduction, and then each chapter.
@@ -136,10 +135,6 @@ impl<'a> Text<'a> {
 
     fn attributes(&self, name: &str) -> String {
         let mut attributes = String::new();
-        if self.figures == Figures::Still {
-            return attributes;
-        }
-
         for (key, value) in self.looks[name]["attributes"].as_object().into_iter().flatten() {
             _ = write!(attributes, " {key}=\"{}\"", escape_attribute(value.as_str().unwrap_or_default()));
         }
