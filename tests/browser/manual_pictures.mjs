@@ -1,5 +1,5 @@
 // @ts-check
-// Takes the pictures of the guides from the site of `cargo xtask build`: `node tests/browser/manual_pictures.mjs`.
+// Takes the pictures of the guides from the release site, for `cargo xtask generate --screenshots`.
 //
 // It follows the first steps of the guides. Each step happens at a fixed moment, so the pictures change only with the page.
 

@@ -2,7 +2,7 @@
 //! (`tests/npm`).
 //!
 //! `tests/data/hashes.json` has the hash of each run. After an intended change of the traces, update the file with
-//! `RAFTARIUM_UPDATE=1 cargo test -p raftarium-tests determinism`.
+//! `cargo xtask generate`.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -273,7 +273,7 @@ fn table() -> PathBuf {
 
 /// Also writes the runs to the file `RAFTARIUM_RUNS`, from which the tests of the npm package read them.
 #[test]
-fn every_trace_matches_its_recorded_hash() {
+fn generated_table_has_the_recorded_hash_of_every_trace() {
     let found: Vec<Case> = cases().collect();
     if let Some(file) = env::var_os("RAFTARIUM_RUNS") {
         fs::write(file, serde_json::to_string(&found).expect("plain data")).expect("the folder is there");

@@ -2,7 +2,7 @@
 //! that shows it.
 //!
 //! `static/mistakes/catalogue.json` has the schedule, the public reports and the results of the hunts for each mistake.
-//! `RAFTARIUM_UPDATE=1 cargo test -p raftarium-tests mistakes::` generates the tables of `docs/reference/museum.md` and
+//! `cargo xtask generate` generates the tables of `docs/reference/museum.md` and
 //! `tests/MISTAKES.md` from it. Before that, it hunts each mistake whose entry lacks the field `hunted`, and writes its run.
 //! Hunting all mistakes takes some minutes with `--release`.
 #![allow(
@@ -57,7 +57,7 @@ fn place(mistake: Mistake) -> usize {
 /// Returns each mistake with the results of its hunts.
 fn figures() -> impl Iterator<Item = (Figures, Mistake)> {
     catalogue::read().into_iter().zip(Mistake::ALL).map(|(entry, mistake)| {
-        (entry.hunted.unwrap_or_else(|| panic!("hunt {mistake} with RAFTARIUM_UPDATE=1")), mistake)
+        (entry.hunted.unwrap_or_else(|| panic!("hunt {mistake} with `cargo xtask generate`")), mistake)
     })
 }
 
@@ -66,7 +66,7 @@ fn the_listed_seed_of_each_mistake_fails_only_with_that_mistake() {
     written();
     for (line, mistake) in figures() {
         let trial = swarm::trial_with(line.seed, mistake, TIME);
-        let again = "delete its `hunted` in the catalogue, and run this test with RAFTARIUM_UPDATE=1";
+        let again = "delete its `hunted` in the catalogue, and run `cargo xtask generate`";
         let found = trial.judge().expect("valid").finding.map(|finding| finding.broken.name());
         assert_eq!(found, Some(line.finds.as_str()), "{mistake}, seed {}; {again}", line.seed);
         let without = trial.without_mistakes().judge().expect("valid").finding;
@@ -107,12 +107,12 @@ fn the_list_on_the_page_matches_the_files_and_the_catalogue() {
 }
 
 #[test]
-fn the_tables_match_the_catalogue() {
+fn generated_tables_match_the_catalogue() {
     written();
     for (path, expected) in catalogue::documents(&catalogue::read()) {
         let text = fs::read_to_string(in_repository(path)).expect("the file exists");
         let line = expected.lines().zip(text.lines()).take_while(|(one, other)| one == other).count() + 1;
-        let remedy = "Edit the catalogue, and run this test with RAFTARIUM_UPDATE=1";
+        let remedy = "Edit the catalogue, and run `cargo xtask generate`";
         assert!(text == expected, "{path}:{line} differs from static/mistakes/catalogue.json. {remedy}");
     }
 }

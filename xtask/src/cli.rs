@@ -31,6 +31,8 @@ pub(crate) enum Command {
     Build(BuildOptions),
     /// Run `cargo test`, and also check the code, the npm package and the page
     Test(TestOptions),
+    /// Write all generated files of the repository again, such as the figures and the article's still pictures
+    Generate(GenerateOptions),
     /// Build and pack the npm package, and print the path of the tarball
     Pack,
     /// Compare the speed with other Raft libraries, and measure the simulator
@@ -100,6 +102,13 @@ pub(crate) struct TestOptions {
     /// List the steps
     #[arg(long)]
     pub(crate) list: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct GenerateOptions {
+    /// Also take the screenshots of the manual and record the README's animation, from a release build
+    #[arg(long)]
+    pub(crate) screenshots: bool,
 }
 
 #[derive(Debug, Args)]

@@ -1,10 +1,12 @@
 //! Measures the built page in Chromium, and takes pictures of it.
 
+use std::path::Path;
 use std::process::Command;
 
 use crate::error::Result;
 use crate::steps::install_browser_tests;
 use crate::tools::Tools;
+use crate::workspace::Profile;
 use crate::{cli, process, say, site, workspace};
 
 /// Builds the page, measures it and prints a table.
@@ -41,9 +43,14 @@ fn drive(script: &str, page: &cli::PageOptions) -> Result<Command> {
     if !page.as_it_is {
         site::build_with(&mut tools, &cli::BuildOptions::default())?;
     }
+    script_on_page(script, &browser, Profile::Release)
+}
+
+/// Returns a Node command that runs a script of the browser tests on the page that was last built with this `profile`.
+pub(crate) fn script_on_page(script: &str, browser: &Path, profile: Profile) -> Result<Command> {
     let mut node = Command::new("node");
     node.arg(install_browser_tests()?.join(script))
         .env("RAFTARIUM_CHROME", browser)
-        .env("RAFTARIUM_DIST", workspace::root().join("dist"));
+        .env("RAFTARIUM_DIST", workspace::root().join(site::folder(profile)));
     Ok(node)
 }

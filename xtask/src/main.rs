@@ -11,6 +11,7 @@ mod bench;
 mod cli;
 mod error;
 mod fresh;
+mod generate;
 mod log;
 mod look;
 mod npm;
@@ -44,6 +45,7 @@ fn run(command: Option<Command>) -> Result<()> {
         Some(Command::Serve(options)) => site::serve(&options),
         Some(Command::Build(options)) => site::build(&options),
         Some(Command::Test(options)) => steps::run(&options),
+        Some(Command::Generate(options)) => generate::run(&options),
         Some(Command::Pack) => npm::print_tarball(),
         Some(Command::Bench(options)) => bench::run(&options),
         Some(Command::Measure(options)) => look::measure(&options),

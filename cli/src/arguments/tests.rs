@@ -9,7 +9,7 @@ const INTRODUCTION: &str = "\
 Install it with `cargo install --locked --path cli`. Arguments after `--` are never options. If you repeat an option, the
 last value counts. The options that list servers, such as `--voters`, `--down`, `--zone` and `--address`, add up instead.
 
-This page has the help of each command. `RAFTARIUM_UPDATE=1 cargo test -p raftarium-cli --bins` writes it.
+This page has the help of each command. `cargo xtask generate` writes it.
 ";
 
 fn parse_line(line: &str) -> Result<Request, Error> {
@@ -52,7 +52,7 @@ fn each_help_has_examples_that_parse() {
 }
 
 #[test]
-fn the_manual_is_up_to_date() {
+fn generated_manual_is_up_to_date() {
     let mut manual = INTRODUCTION.to_owned();
     for (title, page) in help::pages(program().term_width(help::WIDTH)) {
         let page = page.to_string().lines().map(str::trim_end).collect::<Vec<_>>().join("\n");
@@ -65,7 +65,7 @@ fn the_manual_is_up_to_date() {
     let stored = fs::read_to_string(path).expect("the manual exists");
     assert!(
         stored.replace("\r\n", "\n") == manual,
-        "docs/reference/commands.md is out of date. Run this test with RAFTARIUM_UPDATE=1"
+        "docs/reference/commands.md is out of date. Run `cargo xtask generate`"
     );
 }
 

@@ -79,7 +79,7 @@ fn table(rows: &[String]) -> String {
     format!("{text}with remarks: {remarks}\n\n{}\n{}\n", aligned(COLUMNS), rows.join("\n"))
 }
 
-fn the_file_has_the_answer_for_each_case(part: Part) {
+fn generated_file_has_the_answer_for_each_case(part: Part) {
     /// The quick part compares one in so many rows.
     const STEP: usize = 16;
     let (path, cases) = (Path::new(OUTAGES).join("answers.txt"), stored());
@@ -91,7 +91,7 @@ fn the_file_has_the_answer_for_each_case(part: Part) {
         return;
     }
 
-    let advice = "Write answers.txt anew with RAFTARIUM_UPDATE=1, and read its diff";
+    let advice = "Write answers.txt anew with `cargo xtask generate`, and read its diff";
     let text = fs::read_to_string(path).expect("the answers").replace("\r\n", "\n");
     let rows = Vec::from_iter(text.lines().filter(|line| line.contains('|')).skip(1).map(str::to_owned));
     let names = rows.iter().map(|row| cell(row, "name"));
@@ -107,7 +107,7 @@ fn the_file_has_the_answer_for_each_case(part: Part) {
     }
     assert!(changes.is_empty(), "{changes}{advice}");
 }
-test_in_two_parts!(the_file_has_the_answer_for_each_case);
+test_in_two_parts!(generated_file_has_the_answer_for_each_case);
 
 #[test]
 fn no_wrong_cause_is_proved_in_other_folders() {

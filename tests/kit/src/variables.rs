@@ -11,6 +11,8 @@ pub fn seeds(default: Range<u64>) -> Range<u64> {
 }
 
 /// Returns whether `RAFTARIUM_UPDATE=1` asks the tests to write their generated files before they compare them.
+///
+/// The name of such a test begins with `generated_`, which is how `cargo xtask generate` finds it.
 #[must_use]
 pub fn should_update() -> bool {
     env::var_os("RAFTARIUM_UPDATE").is_some_and(|value| value == "1")

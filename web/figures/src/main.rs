@@ -1,7 +1,7 @@
-//! Draws the figure of each answer in the library, for the page and for the plain pages: `cargo run -p raftarium-figures`.
+//! Draws the figure of each answer in the library, for the page and for the plain pages.
 //!
 //! Drawing takes the simulator, and the program that finishes the page must compile quickly without it. So the figures are
-//! files in `web/finish/figures`, and a test keeps them up to date.
+//! files in `web/finish/figures`, a test checks them, and `cargo xtask generate` writes them.
 //!
 //! `run.rs` plays a run, and the simulator's `Strip` chooses and draws its moments. The `facts.rs` of the run decide which
 //! `labels.rs` and `notes.rs` it gets. `figure.rs` puts these parts together, and `fit.rs` makes the pictures narrow enough.

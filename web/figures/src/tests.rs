@@ -1,6 +1,6 @@
 use serde_json::{Value, json};
 
-use super::{FIGURES, Figure, draw_all, entries, in_repository, read_folder};
+use super::{FIGURES, Figure, draw_all, entries, in_repository, main, read_folder};
 
 /// Returns the figure of an entry with one run.
 fn draw(board: &[&str], facts: &Value) -> String {
@@ -13,13 +13,17 @@ fn draw(board: &[&str], facts: &Value) -> String {
 }
 
 #[test]
-fn the_stored_figures_are_up_to_date() {
+fn generated_figures_are_up_to_date() {
+    if raftarium_kit::should_update() {
+        main().expect("a writable folder");
+    }
+
     let drawn = draw_all().expect("the questions");
     let stored = read_folder(&in_repository(FIGURES)).expect("the figures");
 
     let mut outdated = Vec::from_iter(drawn.keys().filter(|name| stored.get(*name) != drawn.get(*name)));
     outdated.extend(stored.keys().filter(|name| !drawn.contains_key(*name)));
-    assert!(outdated.is_empty(), "These figures are out of date. Run `cargo run -p raftarium-figures`: {outdated:?}");
+    assert!(outdated.is_empty(), "These figures are out of date. Run `cargo xtask generate`: {outdated:?}");
 }
 
 #[test]

@@ -174,12 +174,12 @@ fn assert_current(file: &str, html: &str) {
     }
     assert!(
         fs::read_to_string(path).is_ok_and(|kept| kept == html),
-        "{file} differs from the page. Update it: RAFTARIUM_UPDATE=1 cargo test -p raftarium-ui opening"
+        "{file} differs from the page. Run `cargo xtask generate`"
     );
 }
 
 #[test]
-fn the_opening_view_matches_the_page() {
+fn generated_opening_view_matches_the_page() {
     let opening = render::<App>(());
     for part in ["Raftarium", "S1", "S5", "<svg", "Crash the leader", "Take the tour"] {
         assert!(opening.contains(part), "{part} is missing in {opening}");
@@ -188,7 +188,7 @@ fn the_opening_view_matches_the_page() {
 }
 
 #[test]
-fn the_first_screens_match_the_tour() {
+fn generated_first_screens_match_the_tour() {
     let state = fixture::tour("#tour");
     let languages = state.place.tour().expect("the tour").languages();
     let templates: String = languages.iter().map(first_screens).collect();
@@ -200,6 +200,6 @@ fn the_first_screens_match_the_tour() {
 }
 
 #[test]
-fn the_header_of_build_matches_the_page() {
+fn generated_header_of_build_matches_the_page() {
     assert_current("web/build/header.html", &render::<HeaderOfBuild>(()));
 }

@@ -19,6 +19,7 @@ use std::time::{Duration, Instant};
 
 use clap::ValueEnum;
 pub(crate) use javascript::{install_browser_tests, install_locked};
+pub(crate) use rust::{cargo, other_packages};
 pub(crate) use step::Step;
 use step::{Lane, Part};
 use tally::Tally;

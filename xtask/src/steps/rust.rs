@@ -87,7 +87,7 @@ pub(super) fn test_other_packages() -> Result<()> {
 }
 
 /// Returns `cargo test` with these words for all unpublished packages.
-pub(super) fn other_packages(words: &str) -> Command {
+pub(crate) fn other_packages(words: &str) -> Command {
     cargo(&format!("test {} {words}", unpublished()))
 }
 
@@ -166,7 +166,7 @@ pub(super) fn peers(tools: &Tools) -> Result<()> {
 }
 
 /// Returns a command for cargo with these words.
-pub(super) fn cargo(words: &str) -> Command {
+pub(crate) fn cargo(words: &str) -> Command {
     let mut cargo = Command::new("cargo");
     cargo.args(words.split_whitespace());
     cargo
