@@ -39,7 +39,7 @@ export function drawStill(element, style) {
   host.querySelectorAll("input").forEach((input) => input.setAttribute("value", input.value));
 
   const sheet = document.createElementNS(SVG, "style");
-  sheet.textContent = withoutShadow(style + STILL + partStyles(element));
+  sheet.textContent = scaleStyles(width) + withoutShadow(style + STILL + partStyles(element));
   const title = document.createElementNS(SVG, "title");
   title.textContent = shadowRoot.querySelector("[role=status]")?.textContent ?? "";
   const frame = document.createElementNS(SVG, "foreignObject");
@@ -47,9 +47,8 @@ export function drawStill(element, style) {
 
   // When WebKit shrinks a picture, it leaves the positioned parts of a foreign object at their full size. These two scales cancel
   // each other in other browsers, and WebKit applies only the second.
-  const scale = `min(1,100vw / ${width}px)`;
-  frame.setAttribute("style", `transform:scale(calc(1 / ${scale}))`);
-  host.setAttribute("style", `${host.getAttribute("style")}transform-origin:0 0;transform:scale(${scale})`);
+  frame.setAttribute("style", "transform:scale(calc(1 / var(--shrink)))");
+  host.setAttribute("style", `${host.getAttribute("style")}transform-origin:0 0;transform:scale(var(--shrink))`);
 
   const picture = document.createElementNS(SVG, "svg");
   picture.append(title, sheet, frame);
@@ -59,6 +58,21 @@ export function drawStill(element, style) {
     box.setAttribute("height", `${height}`);
   }
   return new Blob([new XMLSerializer().serializeToString(picture)], { type: "image/svg+xml" });
+}
+
+/**
+ * Returns the rules that set `--shrink` to the displayed width of the picture, as a share of its full width.
+ *
+ * Safari before 26 can't divide two lengths, so the share is the tangent of an angle. Registered properties turn the width into
+ * pixels and the angle into degrees first, because some versions of WebKit miscalculate `tan(atan2())` with relative units.
+ * Firefox before 128 can't register a property, but it also doesn't need the share.
+ *
+ * @param {number} width The full width in pixels.
+ */
+function scaleStyles(width) {
+  return `@property --shown{syntax:"<length>";inherits:true;initial-value:${width}px}
+@property --slope{syntax:"<angle>";inherits:true;initial-value:45deg}
+:root{--shown:100vw;--slope:atan2(var(--shown),${width}px);--shrink:min(1,tan(var(--slope)))}`;
 }
 
 /**
