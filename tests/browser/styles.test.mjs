@@ -18,6 +18,21 @@ test("generated content with an alternative text has a fallback", async () => {
   for (const use of uses) assert.ok(styles.endsWith(`${use[1]};`, use.index), `${use[0]} has no fallback`);
 });
 
+// Safari before 26 drops such a declaration. It then draws the logs of a shrunk still picture at their full size.
+test("neither the element nor a still picture divides by a length", async () => {
+  const division = /\b(?:calc|min|max|clamp)\([^;\n]*?\/ *(?:[\d.]+|\$\{\w+\})(?:px|r?em|v[wh]|cq[wh])\b/;
+  assert.match("scale(min(1,100vw / 736px))", division);
+  assert.doesNotMatch("width:calc(100vw / 2);font:12px/14px serif", division);
+
+  const found = [];
+  for (const folder of ["../../web/js/element/", "../../docs/article/stills/"].map((name) => new URL(name, import.meta.url))) {
+    for (const name of (await readdir(folder, { recursive: true })).filter((name) => /\.(js|svg)$/.test(name))) {
+      if (division.test(await readFile(new URL(name, folder), "utf8"))) found.push(name);
+    }
+  }
+  assert.deepEqual(found, []);
+});
+
 /** Splits a text at the separators that stand outside of all parentheses and brackets. */
 function splitAt(separator, text) {
   const parts = [""];
