@@ -13,6 +13,10 @@ permissions:
 env:
   # Lints and sizes fail the tests only here, so the compiler changes only on purpose.
   RUSTUP_TOOLCHAIN: 1.100.1
+  # xtask builds Trunk and its other tools into the first folder, or on Windows into the second. The cache's key covers their versions.
+  TOOL_FOLDERS: |
+    ~/.cache/raftarium
+    ~/AppData/Local/raftarium
 
 # Each runner has a fixed version, because the names of packages change between versions. All runners have Chrome.
 jobs:
@@ -39,6 +43,10 @@ jobs:
           node-version: 26
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
       - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ hashFiles('Trunk.toml', 'xtask/src/tools/program.rs') }}
+          cache-directories: ${{ env.TOOL_FOLDERS }}
+          cache-on-failure: true
       - run: cargo xtask build
         env:
           RAFTARIUM_ADDRESS: ${{ steps.pages.outputs.base_url }}
@@ -61,6 +69,10 @@ jobs:
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --component clippy,rustfmt --no-self-update
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei
       - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ hashFiles('Trunk.toml', 'xtask/src/tools/program.rs') }}
+          cache-directories: ${{ env.TOOL_FOLDERS }}
+          cache-on-failure: true
       - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
@@ -88,6 +100,10 @@ jobs:
           node-version: 26
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --no-self-update
       - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ hashFiles('Trunk.toml', 'xtask/src/tools/program.rs') }}
+          cache-directories: ${{ env.TOOL_FOLDERS }}
+          cache-on-failure: true
       - run: cargo test --no-fail-fast
       - run: cargo xtask test --only serve
         if: ${{ !cancelled() }}

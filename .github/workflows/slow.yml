@@ -37,6 +37,13 @@ jobs:
           node-version: 26
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal --component clippy --no-self-update
       - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends fonts-wqy-microhei webkit2gtk-driver xvfb libclang-dev
+      # Only the tools, because the builds of five jobs would push the caches of main.yml out of the repository's quota.
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ strategy.job-index }}-${{ hashFiles('Trunk.toml', 'xtask/src/tools/program.rs') }}
+          cache-targets: false
+          cache-directories: ~/.cache/raftarium
+          cache-on-failure: true
       - run: cargo xtask test ${{ matrix.options }}
       - uses: actions/upload-artifact@v7
         if: failure()

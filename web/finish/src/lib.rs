@@ -1,5 +1,7 @@
 //! Finishes the page that Trunk has built: adds "Build", the library, the article, the public address and the licence notices, and
 //! makes the page work offline. The npm package gets its address and its notices here, too.
+//!
+//! Trunk also runs this crate before a build, to check the set-up and to compile the modules of a development build.
 
 mod address;
 mod article;

@@ -72,6 +72,20 @@ mod tests {
     }
 
     #[test]
+    fn trunk_watches_each_of_our_crates_in_the_modules() {
+        let settings = fs::read_to_string(repository().join("Trunk.toml")).expect("the settings");
+        let root = format!("({}", repository().canonicalize().expect("the repository").display());
+        let tree = features(&MODULES);
+        let ours = Vec::from_iter(tree.lines().filter_map(|line| line.split_once(&root)?.1[1..].split(')').next()));
+        assert!(ours.contains(&"sim"));
+
+        for folder in ours {
+            let is_watched = |path: &str| settings.contains(&format!("\"{path}\","));
+            assert!(is_watched(folder) || is_watched(&format!("{folder}/src")), "an edit in {folder} builds nothing");
+        }
+    }
+
+    #[test]
     fn trunk_builds_the_same_modules_with_the_same_profile_and_features() {
         let page = source("index.html").expect("the page");
         let links = page.split("<link").filter_map(|link| link.split_once("/>")).map(|(link, _)| link);
