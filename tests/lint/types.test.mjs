@@ -2,33 +2,53 @@
 // The types of all sources, and of the tests that begin with `@ts-check`. `cargo xtask pack` generates some of the types.
 
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
 
-import ts from "typescript";
-
 import { findScripts, read, repository } from "./scripts.mjs";
 
-/** @type {ts.CompilerOptions} */
+const PACKAGES = path.join(import.meta.dirname, "node_modules");
+
+/** Returns the file with the types of each entry point of our npm package, by the name that a script imports. */
+function entryPoints() {
+  const { exports } = JSON.parse(read("web/js/package.json"));
+  return Object.entries(exports).flatMap(([name, { types, import: forModules }]) => {
+    const file = types ?? forModules?.types;
+    return file ? [[`raftarium${name.slice(1)}`, [path.join(repository, "web/js", file)]]] : [];
+  });
+}
+
 const STRICT = {
   allowJs: true,
   checkJs: true,
   exactOptionalPropertyTypes: true,
-  lib: ["lib.es2023.d.ts", "lib.dom.d.ts", "lib.dom.iterable.d.ts"],
-  module: ts.ModuleKind.NodeNext,
+  lib: ["es2023", "dom"],
+  module: "nodenext",
   noEmit: true,
   noFallthroughCasesInSwitch: true,
   noUncheckedIndexedAccess: true,
   noUnusedLocals: true,
   noUnusedParameters: true,
+  // Packages come from this folder or from `web`, so the result doesn't depend on the installations of other tests.
+  paths: {
+    ...Object.fromEntries(entryPoints()),
+    "node-sqlite3-wasm": [path.join(PACKAGES, "node-sqlite3-wasm/node-sqlite3-wasm.d.ts")],
+    "playwright-core": [path.join(PACKAGES, "playwright-core/index.d.ts")],
+    esbuild: [path.join(PACKAGES, "esbuild/lib/main.d.ts")],
+    // The tests of the npm package compare types through the library of TypeScript 6, which version 7 doesn't export.
+    typescript: [path.join(PACKAGES, "typescript-6/lib/typescript.d.ts")],
+    ws: [path.join(PACKAGES, "@types/ws/index.d.mts")],
+  },
   strict: true,
-  target: ts.ScriptTarget.ES2022,
-  typeRoots: [path.join(import.meta.dirname, "node_modules/@types")],
+  target: "es2022",
+  typeRoots: [path.join(PACKAGES, "@types")],
   types: ["node"],
 };
 
-/** The first group that fits a script has its options. @type {[string, (file: string) => boolean, ts.CompilerOptions][]} */
+/** The first group that fits a script has its options. @type {[string, (file: string) => boolean, object][]} */
 const GROUPS = [
   [
     "the parts of the package that also run in browsers",
@@ -38,7 +58,7 @@ const GROUPS = [
   [
     "the scripts of Build",
     (file) => file.startsWith("web/build/") && !file.endsWith(".mjs"),
-    { ...STRICT, module: ts.ModuleKind.Preserve, types: [] },
+    { ...STRICT, module: "preserve", types: [] },
   ],
   [
     "the browser tests",
@@ -56,40 +76,22 @@ const RUNNERS = /^examples\/testing\/(jest|vitest)\./;
 /** @param {string} file */
 const needsTypes = (file) => !RUNNERS.test(file) && (!file.includes(".test.") || read(file).startsWith("// @ts-check"));
 
-const plain = ts.createCompilerHost(STRICT);
-/** All groups share the parsed files. @type {Map<string, ts.SourceFile | undefined>} */
-const parsed = new Map();
+/** Returns the errors in `files`, but not those in their imports. @param {string[]} files @param {object} compilerOptions */
+function errors(files, compilerOptions) {
+  using folder = mkdtempDisposableSync(path.join(tmpdir(), "raftarium-types-"));
+  const project = path.join(folder.path, "tsconfig.json");
+  writeFileSync(project, JSON.stringify({ compilerOptions, files: files.map((file) => path.join(repository, file)) }));
 
-/** @type {ts.CompilerHost} */
-const host = {
-  ...plain,
-  getCurrentDirectory: () => repository,
-  getSourceFile(file, version) {
-    if (!parsed.has(file)) parsed.set(file, plain.getSourceFile(file, version));
-    return parsed.get(file);
-  },
-  // Packages come from this folder or from `web`, so the result doesn't depend on the installations of other tests.
-  resolveModuleNameLiterals: (literals, file, _, options, source) =>
-    literals.map((literal) => {
-      const staysNearby = literal.text.startsWith(".") || /\/(node_modules|web\/build|web\/pack)\//.test(file);
-      const isOurPackage = /^raftarium(\/|$)/.test(literal.text);
-      const from = staysNearby ? file : path.join(repository, isOurPackage ? "web/js/index.js" : "tests/lint/scripts.mjs");
-      const mode = ts.getModeForUsageLocation(source, literal, options);
-      return ts.resolveModuleName(literal.text, from, options, plain, undefined, undefined, mode);
-    }),
-};
+  const tsc = [path.join(PACKAGES, "typescript/bin/tsc"), "--project", project, "--pretty", "false"];
+  const { status, stdout, stderr } = spawnSync(process.execPath, tsc, { cwd: repository, encoding: "utf8", maxBuffer: Infinity });
+  assert.ok(status === 0 || stdout.includes("error TS"), `the compiler has failed: ${stderr}`);
 
-/** Returns the errors in `files`, but not those in their imports. @param {string[]} files @param {ts.CompilerOptions} options */
-function errors(files, options) {
-  const roots = files.map((file) => path.join(repository, file));
-  const program = ts.createProgram(roots, options, host);
-  const found = roots.flatMap((root) => {
-    const source = program.getSourceFile(root);
-    assert.ok(source, `the compiler has not read ${root}`);
-    return [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
-  });
-  const all = [...program.getOptionsDiagnostics(), ...program.getGlobalDiagnostics(), ...found];
-  return all.map((error) => ts.formatDiagnostic(error, host).trim());
+  // An error begins with its file, unless it concerns the options. Its further lines are indented.
+  const isInImport = (/** @type {string} */ error) => {
+    const file = /^(.*?\.[cm]?[jt]sx?)\(\d+,\d+\)/.exec(error)?.[1];
+    return file !== undefined && !files.includes(file);
+  };
+  return stdout.split(/\n(?! )/).filter((error) => error.trim() !== "" && !isInImport(error));
 }
 
 const scripts = findScripts().filter(needsTypes);
