@@ -47,8 +47,12 @@ fn need_tools_to_serve(tools: &mut Tools) -> Result<()> {
     let mut prepare = tools.wasm_command("cargo", Profile::Debug)?;
     prepare.args(FINISH).arg("prepare").env("TRUNK_PROFILE", "debug");
 
-    // Trunk begins with the same command, so it reports any failure, and then waits for a repair.
-    tools.need_site_tools_beside(Profile::Debug, || _ = process::run(&mut prepare))
+    tools.need_site_tools_beside(Profile::Debug, || {
+        // Trunk begins with the same command, so it reports any failure, and then waits for a repair.
+        if process::run(&mut prepare).is_ok() {
+            say::note("the site is compiled. It opens when all tools are ready");
+        }
+    })
 }
 
 /// Returns the port that the user wants, or else the first free port.

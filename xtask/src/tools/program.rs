@@ -78,7 +78,9 @@ impl Program {
     pub(super) fn latest_trunk() -> Result<Self> {
         // This leaves out the check for updates. Trunk doesn't compile without a library for TLS.
         let options = &["--locked", "--no-default-features", "--features", "rustls"];
-        Self::trunk(LATEST_TRUNK, Registry::Crates(Recipe { package: "trunk", options, optimized: &[], minutes: 6 }))
+        // Trunk hashes the page's module after each edit.
+        let optimized = &["seahash"];
+        Self::trunk(LATEST_TRUNK, Registry::Crates(Recipe { package: "trunk", options, optimized, minutes: 6 }))
     }
 
     /// Trunk as a finished program.
