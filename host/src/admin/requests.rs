@@ -83,7 +83,7 @@ pub(crate) fn carry_out(
                     Err(Error::Refused(format!("{agreement} `status` shows which servers differ from its own.").into()))
                 }
                 Agreement::CannotTell(_) => Err(Error::Refused(
-                    format!("{agreement} A server can't take part while it is down or halted, during an upgrade, or while it runs another release of Raftarium.")
+                    format!("{agreement} A server can't take part while it is down or halted, during an upgrade, or while its release of Raftarium is refused.")
                         .into(),
                 )),
             })

@@ -18,7 +18,8 @@ type Done = Result<(), Error>;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Digest {
-    /// The hash of the structure, without the order in sequences. Servers of different releases compare it, so it must not change.
+    /// The hash of the structure, without the order in sequences. Servers of different releases compare it, and the file
+    /// `hash` stores it, so it must not change.
     pub(crate) content: u64,
     /// The hash of the order in those sequences that the observer calls lists.
     pub(super) order: u64,
@@ -598,7 +599,7 @@ mod tests {
         }
     }
 
-    /// Servers compare these hashes with those of release 0.1.6, which has computed this number.
+    /// Release 0.1.7 sends such hashes to other servers, and stores them in the file `hash`. It computes this number.
     #[test]
     fn the_content_has_the_hash_of_earlier_releases() {
         #[derive(serde::Serialize)]

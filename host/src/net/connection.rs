@@ -57,10 +57,6 @@ pub(crate) enum Purpose {
     Link,
 }
 
-/// A server with 0.1.6 sends this byte after a purpose if its link was closed, for example by a restart. It then takes the other
-/// side for an old release, and sends no skips. Closing this connection makes it try a link again.
-const PREFERS_LINK: u8 = 1;
-
 /// An encrypted connection to another process.
 #[derive(Debug)]
 pub struct Connection {
@@ -144,11 +140,10 @@ impl Connection {
         stream.set_timeout(IDLE_MAX)?;
         let (way, other) = Way::accept(Arc::clone(&stream), identity)?;
         let connection = Self { way, stream, other };
-        let (purpose, release) =
-            connection.receive_with(|frame| match postcard::take_from_bytes(frame).map_err(io::Error::other)? {
-                (_, [PREFERS_LINK]) => Err(io::Error::other("the other side takes this server for an earlier release")),
-                (purpose, rest) => Ok((purpose, decode(rest).ok())),
-            })?;
+        let (purpose, release) = connection.receive_with(|frame| {
+            let (purpose, rest) = postcard::take_from_bytes(frame).map_err(io::Error::other)?;
+            Ok((purpose, decode(rest).ok()))
+        })?;
         Ok((connection, purpose, release))
     }
 

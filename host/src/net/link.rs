@@ -82,7 +82,7 @@ pub(crate) struct About {
     pub(crate) wall: Instant,
     /// Whether the autopilot may give it a vote.
     pub(crate) is_spare: bool,
-    /// Always true, because 0.1.6 reads it.
+    /// No accepted release reads it. It keeps the positions of the later fields.
     pub(crate) unused_flag: bool,
     /// Whether others may rebuild their state from it.
     pub(crate) is_healthy: bool,
@@ -96,14 +96,9 @@ pub(crate) struct About {
     pub(crate) skip_request: LogIndex,
     /// Whether it applies nothing before it gets a snapshot.
     pub(crate) needs_snapshot: bool,
-    /// Always true, because 0.1.6 reads them.
-    pub(crate) unused_flags: [bool; 2],
-    pub(crate) unused_check: Check,
-    /// It identifies 0.1.6, which tells no number. Only [`receipt`] reads it.
-    pub(crate) is_at_least_0_1_6: bool,
-    /// The check of release 0.1.6, whose hash lacks the order of most sequences. Later releases always send [`Check::Running`], so
-    /// that a leader with 0.1.6 waits. Any other value would make it report a difference, or ask for one check after another.
-    pub(crate) check_of_0_1_6: Check,
+    /// No accepted release reads them. They keep their types, because a refused release sends checks of several lengths here, and a
+    /// part of such a check must not pass for `release`.
+    pub(crate) unused_fields: (bool, bool, Check, bool, Check),
     pub(crate) release: Release,
     /// Only servers with the same release compare their checks, so a later release may hash the state in another way.
     pub(crate) check: Check,
@@ -129,18 +124,12 @@ pub(crate) enum Check {
 
 /// Reads a receipt. That of an earlier program lacks the last fields, each of which reads one zero byte.
 fn receipt(frame: &[u8]) -> io::Result<(u64, About)> {
-    let (received, mut about): (u64, About) = decode(&[frame, &[0; size_of::<About>()]].concat())?;
-    if about.is_at_least_0_1_6 {
-        about.release = about.release.max(Release::V0_1_6);
-    }
-    Ok((received, about))
+    decode(&[frame, &[0; size_of::<About>()]].concat())
 }
 
 /// The sender's end.
 pub(super) struct Link {
     connection: Connection,
-    /// The release of the other side.
-    release: Release,
     sent: u64,
     received: u64,
     looked: Clock,
@@ -163,8 +152,8 @@ impl Link {
             return Err(io::Error::other(TooOld(to)));
         }
 
-        let (release, now) = (about.release, Clock::start());
-        Ok(Self { connection, release, sent: 0, received: 0, looked: now, waits: now, about: Some(about) })
+        let now = Clock::start();
+        Ok(Self { connection, sent: 0, received: 0, looked: now, waits: now, about: Some(about) })
     }
 
     /// Returns the number of bytes that are on their way.
@@ -173,9 +162,6 @@ impl Link {
     }
 
     pub(super) fn send(&mut self, load: &Load) -> io::Result<()> {
-        if let Some(bare) = self.without_terms(load) {
-            return self.send(&bare);
-        }
         let bytes = postcard::to_vec(load).map_err(io::Error::other)?;
         if bytes.len() <= PART {
             return self.send_frame(&bytes);
@@ -185,17 +171,9 @@ impl Link {
         self.send_frame(&bytes[..1])
     }
 
-    /// Returns the message of a chunk, if the other side can't read the terms that come with it.
-    fn without_terms(&self, load: &Load) -> Option<Load> {
-        match load {
-            Load::Chunk(message, _) if self.release < Release::V0_1_7 => Some(Load::Message(message.clone())),
-            _ => None,
-        }
-    }
-
     /// Sends a short load without waiting, like [`Connection::offer`].
     pub(super) fn offer(&mut self, load: &Load) -> io::Result<Option<bool>> {
-        if self.without_terms(load).is_some() || self.looked.elapsed() > OFFERS_FOR {
+        if self.looked.elapsed() > OFFERS_FOR {
             return Ok(None);
         }
         let frame = postcard::to_vec(load).map_err(io::Error::other)?;

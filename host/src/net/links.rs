@@ -148,18 +148,18 @@ impl Links {
     }
 
     /// Finds out whether the release of a server that has connected is refused. `told` is the release that it has named.
-    ///
-    /// If the server has named no release and can't be reached, its loads pass, because they may bring its new address. It gets no
-    /// answer before a link to it has shown its release.
     pub(crate) fn check_release(&self, server: NodeId, purpose: Purpose, told: Option<Release>) {
-        if told.is_some_and(|release| release >= Release::OLDEST) {
-            return self.common.refusals.remove(server);
+        match (purpose, told) {
+            (_, Some(release)) if release >= Release::OLDEST => self.common.refusals.remove(server),
+            (Purpose::Peer, None) => self.check_plain_peer(server),
+            _ => self.common.refuse(server),
         }
+    }
 
+    /// Refuses a server that sends messages without a link if it also closes a link, as the releases before 0.1.2 do.
+    fn check_plain_peer(&self, server: NodeId) {
         let Some(address) = self.routes.locked().addresses.get(&server).cloned() else { return };
-        let closes_link = self.common.open_link(&address, server).is_err_and(|error| is_caused_by::<NoReceipt>(&error));
-        // Only releases before 0.1.2 send messages without a link.
-        if closes_link && matches!(purpose, Purpose::Peer) {
+        if self.common.open_link(&address, server).is_err_and(|error| is_caused_by::<NoReceipt>(&error)) {
             self.common.refuse(server);
         }
     }

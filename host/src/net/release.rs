@@ -3,8 +3,7 @@
 //! A server tells its [`Release`] in the first frame of each link that it opens, and in each receipt that it sends. Code that
 //! depends on the release of another server compares this number, so a new release only raises [`Release::OWN`].
 //!
-//! Releases before 0.1.7 tell no number. Only a flag in the receipt tells 0.1.6 from the refused releases, so a server that gets
-//! a connection without a number opens a link in the other direction to read a receipt.
+//! Releases before 0.1.7 tell no number, so a link or a receipt without a number is refused.
 //!
 //! Releases before 0.1.2 know no links, and send no receipts. They show themselves by sending their messages with a plain
 //! [`Hello::Peer`](super::connection::Hello::Peer), which no later server does. Other programs may use that public greeting, too, so
@@ -25,25 +24,22 @@ use crate::sys::Locked;
 /// A refusal counts for this time after the last contact. A refused server that still runs is checked every few seconds.
 const REFUSAL_LASTS: Duration = Duration::from_secs(10);
 
-/// The number of a release. It is 0 for all releases before 0.1.6.
+/// The number of a release. A receipt without a number reads as 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Release(u32);
 
 impl Release {
-    pub(super) const V0_1_6: Self = Self(6);
-    /// The first release that reads [`Load::Chunk`](super::link::Load::Chunk).
-    pub(super) const V0_1_7: Self = Self(7);
-
-    pub(crate) const OWN: Self = Self::V0_1_7;
+    pub(crate) const OWN: Self = Self(8);
     /// The oldest release that can run beside this one. [`TooOld`] names it, too.
-    pub(super) const OLDEST: Self = Self::V0_1_6;
+    pub(super) const OLDEST: Self = Self(7);
 }
 
 /// The reason for refusing a server.
 #[derive(Debug, thiserror::Error)]
 #[error(
-    "{0} runs Raftarium 0.1.5 or earlier, so this server refuses its connections. Stop all servers and upgrade them together, or \
-     upgrade all servers to 0.1.6 first"
+    "{0} runs Raftarium 0.1.6 or earlier, so this server refuses its connections. Stop all servers and upgrade them together, or \
+     start the previous program on this server, and upgrade all servers to 0.1.7 first. From 0.1.5 or earlier, upgrade them to \
+     0.1.6 before that"
 )]
 pub(crate) struct TooOld(pub(crate) NodeId);
 

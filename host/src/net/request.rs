@@ -73,9 +73,9 @@ pub(crate) enum Reply<A = AnyAnswer> {
     /// The reply can't travel to this program, for this reason. If it has the answer to a command, then the asker's own state
     /// machine has that answer, too.
     Unreadable(String),
-    /// The hash of release 0.1.6, which lacks the order of most sequences.
-    DigestWithoutAnswers(LogIndex, u64),
-    /// The last mark, and the hash of the state there. An earlier release can't read this reply, so it compares no hash of ours.
+    Unused8,
+    /// The last mark, and the hash of the state there. Another way of hashing needs another variant, so that no server compares two
+    /// kinds of hashes.
     OrderedDigest(LogIndex, u64),
 }
 
@@ -95,7 +95,7 @@ impl<A> Reply<A> {
             Self::Unused5 => Reply::Unused5,
             Self::Unused6 => Reply::Unused6,
             Self::Unreadable(why) => Reply::Unreadable(why),
-            Self::DigestWithoutAnswers(index, hash) => Reply::DigestWithoutAnswers(index, hash),
+            Self::Unused8 => Reply::Unused8,
             Self::OrderedDigest(index, hash) => Reply::OrderedDigest(index, hash),
         }
     }

@@ -142,7 +142,7 @@ pub(crate) fn applied(reply: Reply) -> Result<Applied, Error> {
         | Reply::Hash(_)
         | Reply::Unused5
         | Reply::Unused6
-        | Reply::DigestWithoutAnswers(..)
+        | Reply::Unused8
         | Reply::OrderedDigest(..)
         | Reply::Again(_)
         | Reply::Unreadable(_) => Err(Error::Unknown("the reply is invalid".into())),

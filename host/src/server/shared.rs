@@ -12,7 +12,7 @@ use super::condition::{Condition, Event};
 use crate::clock::SteadyClock;
 use crate::delay::Delays;
 use crate::encoding::Source;
-use crate::net::link::{About, Check};
+use crate::net::link::About;
 use crate::net::release::Release;
 use crate::state::any::AnyState;
 use crate::sys::Locked;
@@ -92,7 +92,7 @@ impl Shared {
             is_halted: !condition.applies(),
             wall: self.wall.locked().now(),
             is_spare,
-            unused_flag: true,
+            unused_flag: false,
             is_healthy: condition == Condition::Serving && !self.snapshots_fail.load(Ordering::Relaxed),
             applied: index(&self.applied),
             // A skip is published before its entry is passed. In this order, a skipped entry never looks like a success.
@@ -100,10 +100,7 @@ impl Shared {
             last_skip: index(&self.last_skip),
             skip_request: index(&self.skip_request),
             needs_snapshot: condition.needs_snapshot(),
-            unused_flags: [true; 2],
-            unused_check: Check::Running,
-            is_at_least_0_1_6: true,
-            check_of_0_1_6: Check::Running,
+            unused_fields: Default::default(),
             release: Release::OWN,
             // A check begins before its mark counts as applied. In this order, a running check never looks like a missed one.
             check: self.own_check.locked().check,

@@ -3,15 +3,11 @@
 use std::net::{Shutdown, TcpListener, TcpStream};
 use std::thread;
 
-use raftarium_core::{Body, ClusterId, EntryId, Header, Membership, Message, SnapshotChunk, Term};
+use raftarium_core::ClusterId;
 use raftarium_kit::Folder;
 
 use super::*;
 use crate::net::keys::CLIENT;
-use crate::net::link::tests::RECEIPT_OF_0_1_6;
-use crate::net::link::{Link, Load};
-use crate::server::shared::Shared;
-use crate::storage::terms::Terms;
 
 #[test]
 fn a_block_that_is_too_long_is_refused_before_it_arrives() {
@@ -71,42 +67,6 @@ impl Ends {
             server.join().expect("it does not panic")
         })
     }
-}
-
-#[test]
-fn a_server_with_0_1_6_cannot_fall_back_to_a_connection_without_receipts() {
-    let (ends, listener) = (Ends::new("restart"), TcpListener::bind("127.0.0.1:0").expect("a free port"));
-    let stream = connect(listener.local_addr().expect("it is bound")).expect("it listens");
-    thread::scope(|scope| {
-        scope.spawn(|| Connection::open_for(stream, NodeId(1), &ends.client, &(Purpose::Peer, PREFERS_LINK)).map(drop));
-        let accepted = Connection::accept(Arc::new(listener.accept().expect("a connection").0), &ends.server);
-        assert!(accepted.expect_err("it would carry no skips").to_string().contains("earlier release"));
-    });
-}
-
-#[test]
-fn an_earlier_release_gets_a_chunk_without_its_terms() {
-    let (ends, listener) = (Ends::new("terms"), TcpListener::bind("127.0.0.1:0").expect("a free port"));
-    let address = listener.local_addr().expect("it is bound").into();
-    let membership = Membership::empty().into();
-    let chunk = SnapshotChunk { last: EntryId::ZERO, membership, offset: 0, data: vec![7].into(), done: true };
-    let (header, body) = (Header::new(ClusterId(0)), Body::SnapshotChunk(chunk));
-    let message = Message { header, from: CLIENT, to: NodeId(1), term: Term(1), body };
-
-    let arrives = |receipt: io::Result<Vec<u8>>| {
-        thread::scope(|scope| {
-            scope.spawn(|| {
-                let mut link = Link::open(&address, NodeId(1), &ends.client).expect("it listens");
-                link.send(&Load::Chunk(message.clone(), Terms::default())).expect("it reads");
-            });
-            let (stream, _) = listener.accept().expect("a connection");
-            let (connection, ..) = Connection::accept(Arc::new(stream), &ends.server).expect("a known key");
-            connection.send(&receipt.expect("it is short")).expect("it reads");
-            connection.receive::<Load>().expect("a load")
-        })
-    };
-    assert!(matches!(arrives(Ok(RECEIPT_OF_0_1_6.to_vec())), Load::Message(bare) if bare == message));
-    assert!(matches!(arrives(encode(&(0_u64, Shared::default().about(false)))), Load::Chunk(..)));
 }
 
 fn joined(blocks: &[Vec<u8>]) -> Vec<u8> {

@@ -9,10 +9,11 @@ use raftarium_core::{AppendRequest, Body, ClusterId, EntryId, Header, LogIndex, 
 use raftarium_kit::{Folder, free_address, until, until_ok, wait_for};
 use serde::{Deserialize, Serialize};
 
+use super::Release;
 use crate::net::connection::{Connection, Purpose, encode};
 use crate::net::keys::Identity;
 use crate::net::link::Load;
-use crate::net::link::tests::{RECEIPT_OF_0_1_5, RECEIPT_OF_0_1_6};
+use crate::net::link::tests::{RECEIPT_OF_0_1_6, RECEIPT_OF_0_1_7};
 use crate::peer::Servers;
 use crate::status::{ProblemKind, Status};
 use crate::storage::SERVERS;
@@ -40,6 +41,20 @@ impl StateMachine for Count {
 
 /// The mock's answer to a link. With `None`, it closes the link.
 type Receipt = Option<&'static [u8]>;
+
+/// The first frame of a connection.
+#[derive(Clone, Copy, Serialize)]
+#[serde(untagged)]
+enum Greeting {
+    Plain(Purpose),
+    WithRelease(Purpose, Release),
+}
+
+const PLAIN_PEER: Greeting = Greeting::Plain(Purpose::Peer);
+const LINK_OF_0_1_6: Greeting = Greeting::Plain(Purpose::Link);
+/// After a closed link, 0.1.6 sends its messages without a link. A flag follows the purpose, and reads as a refused release.
+const FALLBACK_OF_0_1_6: Greeting = Greeting::WithRelease(Purpose::Peer, Release(1));
+const LINK_OF_0_1_7: Greeting = Greeting::WithRelease(Purpose::Link, Release(7));
 
 /// A cluster of the real server and the mock.
 struct Pair {
@@ -78,15 +93,16 @@ impl Pair {
         until_ok("the server answers", || self.server.status().wait())
     }
 
-    /// Sends a heartbeat on a new connection that names no release, and waits until the server has closed that connection.
-    fn heartbeat(&self, purpose: Purpose, term: u64) {
+    /// Sends a heartbeat on a new connection, and waits until the server has closed that connection.
+    fn heartbeat(&self, greeting: Greeting, term: u64) {
         let request = AppendRequest { prev: EntryId::ZERO, entries: vec![], commit: LogIndex::ZERO, round: 0 };
         let (header, body) = (Header::new(self.cluster), Body::AppendRequest(request));
         let message = Message { header, from: MOCK, to: REAL, term: Term(term), body };
+        let (Greeting::Plain(purpose) | Greeting::WithRelease(purpose, _)) = greeting;
         let frame = if matches!(purpose, Purpose::Link) { encode(&Load::Message(message)) } else { encode(&message) };
 
         let stream = Arc::new(TcpStream::connect(self.address).expect("the server listens"));
-        let connection = Connection::open_for(Arc::<TcpStream>::clone(&stream), REAL, &self.mock, &purpose);
+        let connection = Connection::open_for(Arc::<TcpStream>::clone(&stream), REAL, &self.mock, &greeting);
         let connection = connection.expect("a known key");
         connection.send(&frame.expect("it is short")).expect("the server reads");
         // The server may have closed the connection already.
@@ -96,19 +112,19 @@ impl Pair {
         wait_for("the server has read everything", || connection.receive_with(|_| Ok(())).is_err_and(is_end));
     }
 
-    fn assert_refuses(&self, purpose: Purpose) {
-        self.heartbeat(purpose, REFUSED_TERM);
+    fn assert_refuses(&self, greeting: Greeting) {
+        self.heartbeat(greeting, REFUSED_TERM);
 
         let is_listed = |status: &Status| status.reports(ProblemKind::Upgrade, MOCK.0);
         let status = until("the server lists the problem", || Some(self.status()).filter(is_listed));
-        let remedy = "Stop all servers and upgrade them together, or upgrade all servers to 0.1.6 first";
-        assert!(status.problems.iter().any(|it| it.kind == "upgrade" && it.text.ends_with(remedy)), "{status}");
+        let remedy = "upgrade all servers to 0.1.7 first";
+        assert!(status.problems.iter().any(|it| it.kind == "upgrade" && it.text.contains(remedy)), "{status}");
         assert!(status.halted.is_none() && status.term < REFUSED_TERM, "{status}");
     }
 
-    fn assert_accepts(&self, purpose: Purpose, term: u64) {
+    fn assert_accepts(&self, greeting: Greeting, term: u64) {
         let status = until("the server takes the heartbeat", || {
-            self.heartbeat(purpose, term);
+            self.heartbeat(greeting, term);
             Some(self.status()).filter(|status| status.term >= term)
         });
         assert!(status.halted.is_none() && status.term < REFUSED_TERM, "{status}");
@@ -116,7 +132,7 @@ impl Pair {
     }
 
     fn upgrade_mock(&self) {
-        *self.receipt.locked() = Some(RECEIPT_OF_0_1_6);
+        *self.receipt.locked() = Some(RECEIPT_OF_0_1_7);
     }
 }
 
@@ -139,25 +155,32 @@ fn answer_links(listener: &TcpListener, identity: &Identity, receipt: &Mutex<Rec
 }
 
 #[test]
-fn a_server_with_0_1_5_is_refused_until_it_runs_0_1_6() {
-    let pair = Pair::start(Some(RECEIPT_OF_0_1_5));
-    pair.assert_refuses(Purpose::Link);
+fn a_server_with_0_1_6_is_refused_until_it_runs_0_1_7() {
+    let pair = Pair::start(Some(RECEIPT_OF_0_1_6));
+    pair.assert_refuses(LINK_OF_0_1_6);
 
     pair.upgrade_mock();
-    pair.assert_accepts(Purpose::Link, 1_000);
+    pair.assert_accepts(LINK_OF_0_1_7, 1_000);
+}
+
+#[test]
+fn the_greeting_of_0_1_6_is_refused_without_a_receipt() {
+    for greeting in [LINK_OF_0_1_6, FALLBACK_OF_0_1_6] {
+        Pair::start(None).assert_refuses(greeting);
+    }
 }
 
 /// A server that is stopping closes links, and so may a proxy.
 #[test]
 fn a_server_is_not_refused_for_closing_its_links() {
-    Pair::start(None).assert_accepts(Purpose::Link, 1_000);
+    Pair::start(None).assert_accepts(LINK_OF_0_1_7, 1_000);
 }
 
 #[test]
 fn messages_without_a_link_are_refused_only_from_a_server_that_knows_no_links() {
     let pair = Pair::start(None);
-    pair.assert_refuses(Purpose::Peer);
+    pair.assert_refuses(PLAIN_PEER);
 
     pair.upgrade_mock();
-    pair.assert_accepts(Purpose::Peer, 1_000);
+    pair.assert_accepts(PLAIN_PEER, 1_000);
 }

@@ -8,7 +8,7 @@ use raftarium_core::{ClusterId, NodeId};
 use super::{Sum, THREE, run, status, write};
 use crate::net::connection::{Connection, Purpose, connect};
 use crate::net::keys::Identity;
-use crate::net::link::tests::{RECEIPT_OF_0_1_5, RECEIPT_OF_0_1_6};
+use crate::net::link::tests::{RECEIPT_OF_0_1_6, RECEIPT_OF_0_1_7};
 use crate::peer::Servers;
 use crate::status::{ProblemKind, Status};
 use crate::storage::SERVERS;
@@ -42,12 +42,16 @@ fn pose(cluster: &Cluster, id: MachineId, receipt: &'static [u8]) -> Process {
     process
 }
 
-/// Opens a link that names no release, and returns whether it gets a receipt.
-fn is_admitted(cluster: &Cluster, process: Process, from: MachineId, to: MachineId) -> bool {
+/// Opens a link that names `release` if there is one, and returns whether it gets a receipt.
+fn is_admitted(cluster: &Cluster, process: Process, release: Option<u32>, from: MachineId, to: MachineId) -> bool {
     let (address, (answer, answers)) = (cluster.machines[&to].address.clone(), channel::unbounded());
     let open = move || {
         let stream = connect(address).expect("the server runs");
-        let link = Connection::open_for(stream, NodeId(to), &identity(from), &Purpose::Link).expect("a known key");
+        let link = match release {
+            Some(release) => Connection::open_for(stream, NodeId(to), &identity(from), &(Purpose::Link, release)),
+            None => Connection::open_for(stream, NodeId(to), &identity(from), &Purpose::Link),
+        };
+        let link = link.expect("a known key");
         _ = answer.send(link.receive_with(|_| Ok(())).is_ok());
     };
     process.spawn("open", Box::new(open));
@@ -55,8 +59,8 @@ fn is_admitted(cluster: &Cluster, process: Process, from: MachineId, to: Machine
 }
 
 #[test]
-fn only_a_member_before_0_1_6_is_refused_until_its_upgrade() {
-    for (receipt, is_refused) in [(RECEIPT_OF_0_1_5, true), (RECEIPT_OF_0_1_6, false)] {
+fn only_a_member_before_0_1_7_is_refused_until_its_upgrade() {
+    for (receipt, release, is_refused) in [(RECEIPT_OF_0_1_6, None, true), (RECEIPT_OF_0_1_7, Some(7), false)] {
         run::<Sum>(THREE, move |cluster, roles| {
             let (leader, old, follower) = (roles.leader, roles.followers[0], roles.followers[1]);
             let refuses = |status: &Status| status.reports(ProblemKind::Upgrade, old);
@@ -65,11 +69,11 @@ fn only_a_member_before_0_1_6_is_refused_until_its_upgrade() {
             cluster.pass(Duration::from_secs(1))?;
 
             // The leader connects to the old member. The follower only gets a connection from it.
-            assert_eq!(is_admitted(cluster, process, old, follower), !is_refused);
+            assert_eq!(is_admitted(cluster, process, release, old, follower), !is_refused);
             for id in [leader, follower] {
                 let status = status(cluster, id);
                 assert_eq!(refuses(&status), is_refused, "{status}");
-                assert_eq!(status.to_string().contains("upgrade all servers to 0.1.6 first"), is_refused, "{status}");
+                assert_eq!(status.to_string().contains("upgrade all servers to 0.1.7 first"), is_refused, "{status}");
                 write(cluster, id)?;
             }
 
