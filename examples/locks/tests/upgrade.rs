@@ -14,21 +14,20 @@ use crate::cluster::Cluster;
 use crate::{Judge, PROGRAM, restored};
 
 /// Moves three servers from the last release to this checkout, with two downgrades on the way. The linearizability check of
-/// all answers finds each command that was lost or applied twice. The releases may hash the same state in different ways, so the test
-/// also asserts that no server ever reports a difference.
+/// all answers finds each command that was lost or applied twice. The test also asserts that servers of both releases can compare
+/// their states, and that no server ever reports a difference.
 ///
 /// Build the program of the last release outside the repository, and name it in `RAFTARIUM_EARLIER_LOCKS`:
 ///
 /// ```text
-/// mkdir ../earlier && git archive c65c9103 | tar -x -C ../earlier
+/// mkdir ../earlier && git archive 45698c5b | tar -x -C ../earlier
 /// (cd ../earlier && cargo build --locked -p raftarium-locks)
-/// RAFTARIUM_EARLIER_LOCKS=$PWD/../earlier/target/debug/locks cargo test -p raftarium-locks by_hand_ -- --ignored --nocapture
+/// RAFTARIUM_EARLIER_LOCKS=$PWD/../earlier/target/debug/locks cargo test -p raftarium-locks by_hand_an_upgrade -- --ignored --nocapture
 /// ```
 #[test]
 #[ignore = "it needs the program of the last release"]
 fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
-    let earlier = std::env::var_os("RAFTARIUM_EARLIER_LOCKS").expect("RAFTARIUM_EARLIER_LOCKS names a program");
-    let earlier = PathBuf::from(earlier);
+    let earlier = program_in("RAFTARIUM_EARLIER_LOCKS");
     let (old, new) = (earlier.as_path(), Path::new(PROGRAM));
 
     let clients = Clients::default();
@@ -89,6 +88,44 @@ fn by_hand_an_upgrade_with_crashes_and_downgrades_loses_and_doubles_nothing() {
     println!("{} answers", clients.answered());
 }
 
+/// Skips a release on one server, and then follows the remedy in its `status`. Build the program of the release before the last
+/// one (`c65c9103`) as described above, and name it in `RAFTARIUM_REFUSED_LOCKS`.
+#[test]
+#[ignore = "it needs the programs of the last two releases"]
+fn by_hand_a_skipped_release_is_refused_with_a_remedy_that_works() {
+    let (refused, earlier) = (program_in("RAFTARIUM_REFUSED_LOCKS"), program_in("RAFTARIUM_EARLIER_LOCKS"));
+    let new = Path::new(PROGRAM);
+
+    let clients = Clients::default();
+    let _judge = Judge(&clients);
+    let mut operator = Operator { cluster: Cluster::new(&refused, "skipped", None), clients: &clients };
+    clients.meet(&operator.cluster);
+
+    operator.under_load(1, |operator| {
+        operator.lead(2);
+        operator.cluster.stop(1);
+        operator.cluster.start_with(1, new);
+        let problem = until_ok("S1 refuses the leader", || {
+            let status = operator.cluster.status(1)?;
+            let problem = status.problems.iter().find(|problem| problem.kind == "upgrade" && problem.server == 2);
+            problem.cloned().ok_or_else(|| status.to_string())
+        });
+        println!("{}", problem.text);
+        operator.clients.wait_for_answers("the refusal");
+
+        operator.stop_and_start(1, &refused);
+        for program in [earlier.as_path(), new] {
+            operator.cluster.ids().into_iter().for_each(|id| operator.stop_and_start(id, program));
+        }
+        operator.compare(1);
+    });
+    println!("{} answers", clients.answered());
+}
+
+fn program_in(variable: &str) -> PathBuf {
+    std::env::var_os(variable).unwrap_or_else(|| panic!("{variable} must name a program")).into()
+}
+
 /// Operates a cluster. Each step waits until the clients get answers again.
 struct Operator<'a> {
     cluster: Cluster,
@@ -134,11 +171,8 @@ impl Operator<'_> {
         self.transfer_snapshot(other, one);
 
         // `compare` also makes the servers send each other the hashes of their regular comparison.
-        for id in [one, other] {
-            if let Err(error) = self.try_compare(id) {
-                println!("{}", error.trim_end());
-            }
-        }
+        self.compare(one);
+        self.compare(other);
         for id in self.cluster.ids() {
             let status = until_ok(&format!("S{id} answers"), || self.cluster.status(id));
             assert!(status.problems.iter().all(|problem| problem.kind != "differs"), "{status}");
@@ -203,8 +237,7 @@ impl Operator<'_> {
         until_ok("all servers report their data", || self.try_compare(id));
     }
 
-    /// Runs `compare` once, which must find no difference. Returns an error if it can't tell, because a server is slow, or
-    /// because two releases hash the state in different ways.
+    /// Runs `compare` once, which must find no difference. Returns an error if it can't tell, because a server is slow.
     fn try_compare(&self, id: u64) -> Result<(), String> {
         match self.cluster.try_run("compare", id, &[]) {
             Ok(_) => Ok(()),
