@@ -4,10 +4,13 @@ export interface RaftClusterAttributes {
   seed?: number | string;
   speed?: number | string;
   paused?: boolean | "";
+  show?: string;
+  words?: string;
   "hide-logs"?: boolean | "";
   theme?: "auto" | "light" | "dark";
-  controls?: boolean | "";
-  lesson?: string;
+  controls?: boolean | string;
+  run?: string;
+  lesson?: string | boolean;
   whiteboard?: string | boolean;
   beat?: number | string;
 }
@@ -22,6 +25,9 @@ export class RaftCluster extends HTMLElement {
   readonly simulation: Simulation | undefined;
   playing: boolean;
   now: Milliseconds;
+  next(): boolean;
+  back(): boolean;
+  still(): Promise<Blob>;
   addEventListener<Type extends keyof RaftClusterEventMap>(
     type: Type,
     listener: (this: RaftCluster, event: RaftClusterEventMap[Type]) => unknown,

@@ -113,6 +113,7 @@ export interface Report {
   warnings: Warning[];
   files: Reading[];
   outcome: "worked" | "failed" | "unknown";
+  ending: "leader" | "outage" | "unknown";
   text: string;
   full_text: string;
 }

@@ -109,6 +109,7 @@ export type {
   Vote,
   VoteRefusal,
   Whiteboard,
+  WhiteboardAllEntries,
   WhiteboardAnswer,
   WhiteboardAssumption,
   WhiteboardBallot,
@@ -130,7 +131,9 @@ export type {
   WhiteboardState,
   WhiteboardStep,
   WhiteboardUnread,
+  WhiteboardUnused,
   WhiteboardVote,
+  WhiteboardWithoutLeader,
   WriteId,
   WriteTimes,
 } from "./pkg/raftarium.js";

@@ -2,7 +2,7 @@ export interface Socket {
   binaryType: string;
   readonly readyState: number;
   readonly bufferedAmount: number;
-  send(message: Uint8Array): void;
+  send(message: Uint8Array<ArrayBuffer>): void;
   close(): void;
   terminate?(): void;
   addEventListener(type: "open" | "message" | "close" | "error", listener: (event: any) => void): void;

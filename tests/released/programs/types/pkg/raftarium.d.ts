@@ -1561,6 +1561,8 @@ export type ErrorCode =
 | "unknown";
 export interface WhiteboardAnswer {
     unread: WhiteboardUnread[];
+    unused: WhiteboardUnused[];
+    situation: string;
     verdict: string;
     cluster: string;
     possible: boolean | null;
@@ -1568,6 +1570,7 @@ export interface WhiteboardAnswer {
     canWinNow: string[];
     election: WhiteboardElection;
     entries: WhiteboardEntry[];
+    allEntries: WhiteboardAllEntries;
     servers: WhiteboardServer[];
     origin: WhiteboardOrigin;
     assumptions: WhiteboardAssumption[];
@@ -1601,6 +1604,7 @@ export interface WhiteboardServer {
     canWin: boolean | null;
     votes: WhiteboardVote[];
     headline: string;
+    chances: string;
     reason: string;
     electedBy: string[];
     now: WhiteboardPresent;
@@ -1635,6 +1639,7 @@ export interface WhiteboardVote {
 export interface WhiteboardElection {
     headline: string;
     reason: string;
+    withoutLeader: WhiteboardWithoutLeader | null;
 }
 export interface WhiteboardPresent {
     canWin: boolean | null;
@@ -1662,6 +1667,19 @@ export interface WhiteboardUnread {
     reason: string;
     nearest: string | null;
     step: number;
+}
+export interface WhiteboardUnused {
+    line: number;
+    text: string;
+}
+export interface WhiteboardAllEntries {
+    committed: string;
+    safe: string;
+    canBeLost: string;
+}
+export interface WhiteboardWithoutLeader {
+    leader: string;
+    canWin: string[];
 }
 export interface WhiteboardHarm {
     found: boolean | null;
