@@ -14,7 +14,8 @@ const SAMPLES: &str = "tests/released/interfaces/raftarium";
 /// The fields that name a kind of result, or repeat an option. Other fields keep only their type, because a later
 /// version may correct a result or its wording.
 const SAME_VALUE: &str = "type verdict shard shards seeds seeds_from seeds_to profile mistake runs crashes latency write \
-                          processor bandwidth value election_timeout_min_us election_timeout_max_us likeness outcome";
+                          processor bandwidth value election_timeout_min_us election_timeout_max_us likeness outcome \
+                          ending";
 /// The names in this object are sentences.
 const PROSE: &str = "met";
 
