@@ -1,4 +1,4 @@
-//! The receipts of other releases. Their own code has encoded the bytes here, from the facts in [`about`].
+//! The receipts of other releases, with the facts in [`about`].
 
 use super::*;
 use crate::server::shared::Shared;
