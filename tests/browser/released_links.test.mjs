@@ -25,6 +25,18 @@ test("a link with a viewpoint opens whole", async (t) => {
   assert.deepEqual(problems, []);
 });
 
+test("the links of 0.1.7 open their panel and their reason", async (t) => {
+  const links = sample("data/page-links/0.1.7.json");
+  const { page, person } = await meet(visit, t, links.reason);
+  await page.getByRole("tabpanel", { name: "Roles" }).waitFor();
+  await page.getByRole("region", { name: "Reason" }).getByText(/S1, S2 and S4/).waitFor();
+
+  await page.goto(visit.url + links.clients);
+  await page.getByRole("tabpanel", { name: "Clients" }).waitFor();
+  assert.match(await page.getByRole("region", { name: "Clients" }).textContent(), /x=7/);
+  assert.equal((await person.alert.allInnerTexts()).join(""), "");
+});
+
 test("a stored link to a whiteboard opens whole", async (t) => {
   const { page, problems } = await meet(visit, t, text("data/whiteboard-links/0.1.3-early.txt"));
   const board = new Whiteboard(page);

@@ -6,9 +6,9 @@ import { test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
 
 import { sharedVisit } from "./harness.mjs";
-import { eventually, go, hash, meet } from "./person.mjs";
+import { Person, eventually, go, hash, meet } from "./person.mjs";
 import { painted } from "./picture.mjs";
-import { openWith, sample } from "./released_samples.mjs";
+import { openWith, restoreTab, sample } from "./released_samples.mjs";
 
 const visit = await sharedVisit({ reducedMotion: "reduce" });
 
@@ -85,13 +85,7 @@ for (const name of ["data/saved-tabs/0.1.5-tasks.json", "data/saved-tabs/0.1.6-t
 /** Opens a tab with the history and the session storage of a sample, and goes back through its tasks. */
 async function opensTasks(t, { entries, storage }) {
   const { page, person } = await meet(visit, t, "#learn");
-  await page.evaluate((tab) => {
-    Object.assign(sessionStorage, tab.storage);
-    for (const { state, address } of tab.entries) history.pushState(state, "", address);
-    // The page must not write its own address in the meantime.
-    history.replaceState = history.pushState = () => {};
-  }, { entries, storage });
-  await page.reload();
+  await restoreTab(page, { entries, storage });
 
   for (const task of entries.toReversed()) {
     await shows(person, task, `the task of lesson ${task.lesson}`);
@@ -100,6 +94,33 @@ async function opensTasks(t, { entries, storage }) {
     await page.evaluate(() => history.back());
   }
 }
+
+test("a tab of 0.1.7 goes on with the plan of its operator", async (t) => {
+  const { page, person } = await meet(visit, t, "#learn");
+  await restoreTab(page, sample("data/saved-tabs/0.1.7-plan.json"));
+  await person.slider.waitFor();
+  await painted(page);
+
+  // The plan replaces S5 by S6, and has only begun to remove S5.
+  await person.say("Quorum manager");
+  const panel = page.getByRole("complementary", { name: "Quorum manager" });
+  await panel.getByRole("button", { name: "All steps" }).click();
+  await panel.getByText("S6 replaced S5.").waitFor();
+});
+
+test("a tab of 0.1.7 keeps the commands that each cluster of its comparison has got", async (t) => {
+  const tab = sample("data/saved-tabs/0.1.7-comparison.json");
+  const { page, person } = await meet(visit, t, "#learn");
+  await restoreTab(page, tab);
+
+  // Only cluster A had a leader when "Crash the leader" was pressed for the second time.
+  for (const [letter, servers] of Object.entries(tab.servers)) {
+    const side = new Person(page);
+    side.ring = page.getByRole("group", { name: `Servers and links of ${letter}`, exact: true });
+    await eventually(`${letter} shows ${servers}`, async () => (await clusterOf(side)).servers === servers);
+  }
+  assert.equal((await person.alert.allInnerTexts()).join(""), "");
+});
 
 /**
  * Opens the address of an attack, and goes on until its servers are as they were at the damage. An attack shows only a part of each

@@ -16,6 +16,22 @@ export const text = (name) => readFileSync(new URL(`../released/${name}`, import
 export const sample = (name) => JSON.parse(text(name));
 
 /**
+ * Loads the page again, with the history and the session storage that a release has left in a tab.
+ *
+ * @param {import("playwright-core").Page} page
+ * @param {{ entries: { state: number, address: string }[], storage: Record<string, string> }} tab
+ */
+export async function restoreTab(page, { entries, storage }) {
+  await page.evaluate((tab) => {
+    Object.assign(sessionStorage, tab.storage);
+    for (const { state, address } of tab.entries) history.pushState(state, "", address);
+    // The page must not write its own address in the meantime.
+    history.replaceState = history.pushState = () => {};
+  }, { entries, storage });
+  await page.reload();
+}
+
+/**
  * Opens an address in a browser whose local storage has only these values.
  *
  * @param {{ context: import("playwright-core").BrowserContext, url: string }} visit

@@ -7,16 +7,18 @@ import { after, test } from "node:test";
 import { plain } from "./fit_walk.mjs";
 import { startVisit } from "./harness.mjs";
 import { go } from "./person.mjs";
-import { openWith, sample, text } from "./released_samples.mjs";
+import { openWith, restoreTab, sample, text } from "./released_samples.mjs";
 
 /**
  * `screens` has each screen of a release in reading order, with its `link` and the `saved` progress of a reader who stops there.
- * These places are numbers, so a new or removed screen shifts all later places. Each of the `stops` costs a load of the page.
+ * Until 0.1.6, these places are numbers, so a new or removed screen shifts all later places. Each of the `stops` costs a load
+ * of the page.
  */
 const TOURS = {
   "0.1.4": { screens: sample("data/tour-links/0.1.4.json"), stops: ["timeout", "holders", "step-down"] },
   "0.1.5": { screens: sample("data/tour-links/0.1.5.json"), stops: ["copies", "your-leader", "refusal", "your-faults"] },
   "0.1.6": { screens: sample("data/tour-links/0.1.6.json"), stops: ["tie", "partitions"] },
+  "0.1.7": { screens: sample("data/tour-links/0.1.7.json"), stops: ["overwritten"] },
 };
 
 /** A screen that was removed or renamed has the screen that its readers get instead. */
@@ -51,6 +53,13 @@ for (const [release, { screens, stops }] of Object.entries(TOURS)) {
     });
   }
 }
+
+test("a tab of 0.1.7 returns to the last screen, which has no address", async (t) => {
+  const { page, problems } = await openWith(visit, t, {}, "#learn");
+  await restoreTab(page, sample("data/saved-tabs/0.1.7-tour.json"));
+  await shows(page, "rules");
+  assert.deepEqual(problems, []);
+});
 
 test("a translation of 0.1.5 shows its texts on the screens that still exist", async (t) => {
   const translation = sample("data/tour-languages/0.1.5.json");

@@ -209,3 +209,32 @@ test("the lab keeps the speed and the tab that a visitor of 0.1.4 has chosen", a
   assert.equal(await page.getByLabel("Speed", { exact: true }).locator(":checked").textContent(), "1/20×");
   assert.deepEqual(problems, []);
 });
+
+for (const [name, tab] of [["data/saved-state/0.1.7.json", "Roles"], ["data/saved-state/0.1.7-clients.json", "Clients"]]) {
+  test(`the lab keeps the tab in ${name}`, async (t) => {
+    const { page, problems } = await openWith(visit, t, sample(name), "#seed=7&servers=3&at=900");
+    await page.getByRole("tabpanel", { name: tab }).waitFor();
+    assert.deepEqual(problems, []);
+  });
+}
+
+test("a question that was answered in 0.1.7 doesn't count again", async (t) => {
+  const { page, person, problems } = await openWith(visit, t, sample("data/saved-state/0.1.7.json"), "#practice=2.winners.1");
+  await page.locator(".quiz").getByRole("button", { name: "S1" }).first().click();
+  await person.button("Check").click();
+  await page.locator(".practice.answered").waitFor();
+
+  await page.reload();
+  await person.button(/^Who can win\? 0 of 1\b/).waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test("a file of 0.1.7 brings the screen and the language of the tour, and the practice", async (t) => {
+  const { page, person, problems } = await openWithFile(t, "data/work-files/0.1.7.json");
+  await person.button("Continue the tour").click();
+  await page.locator('#app [data-screen="log"]:lang(zh-Hans)').waitFor();
+
+  await page.goto(`${visit.url}#practice=2.safe.1`);
+  await person.button(/^Who can win\? 0 of 1\b/).waitFor();
+  assert.deepEqual(problems, []);
+});

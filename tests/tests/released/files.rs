@@ -46,6 +46,17 @@ fn released_files_open_whole_and_play() {
     }
 }
 
+/// The page refuses a question with `candidate`, which only `<raft-cluster>` shows. `raftarium run` checks every pick.
+#[test]
+fn released_figures_open_whole_and_play() {
+    for name in &samples("data/figures/*") {
+        assert_whole(name, &from_str(&text(name)).expect(name), &from_str(&scenario(&text(name))).expect(name));
+        let output = Command::new(program("raftarium")).arg("run").arg(sample(name)).output();
+        let output = output.expect("the program starts");
+        assert!(output.status.success(), "{name}: {output:?}");
+    }
+}
+
 #[test]
 fn released_links_open_the_same_runs() {
     let links =

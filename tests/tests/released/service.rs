@@ -120,10 +120,21 @@ fn a_released_folder_of_a_service_opens_whole() {
 /// All servers were killed. S1 and S2 have a snapshot and later entries, and S3 has only its log.
 #[test]
 fn three_folders_of_0_1_6_open_whole_and_accept_writes() {
+    assert_three_folders_open("data/server-folders/0.1.6-locks");
+}
+
+/// S1 has taken a snapshot at its stop, and the other servers were killed. S2 has a snapshot and later entries, and S3 has only its
+/// log. Both replay their logs, and would halt if the state had another hash than their file `hash`.
+#[test]
+fn three_folders_of_0_1_7_open_whole_and_accept_writes() {
+    assert_three_folders_open("data/server-folders/0.1.7-locks");
+}
+
+fn assert_three_folders_open(name: &str) {
     // The folders store three ports for servers, followed by three for clients.
     let _ports = reserve_ports(19_161..=19_166);
     let clients = [19_164, 19_165, 19_166].map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
-    let service = Service::with_sample("released-three", "data/server-folders/0.1.6-locks");
+    let service = Service::with_sample("released-three", name);
     let _servers = ["S1", "S2", "S3"].map(|folder| service.serve(folder));
     let assert_all_list = |locks: &Value| {
         for server in clients {

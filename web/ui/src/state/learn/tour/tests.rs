@@ -254,6 +254,23 @@ fn open_released_screens(sample: &str) -> usize {
 }
 
 #[test]
+fn each_link_and_named_place_of_0_1_7_opens_its_screen_or_the_nearest_one() {
+    let released: Value = serde_json::from_str(&released("data/tour-links/0.1.7.json")).expect("JSON");
+    let (plan, screens) = (json(PLAN), released.as_array().expect("a list"));
+
+    // The last screen saves no place, and has the address of the first screen.
+    let (_, screens) = screens.split_last().expect("several screens");
+    for screen in screens {
+        let text = |field: &str| screen[field].as_str().expect("a text");
+        let nearest = plan["replaced"][text("screen")].as_str().unwrap_or(text("screen"));
+        assert_eq!(tour_of(&fixture::tour(text("link"))).screen().name, nearest);
+
+        let wanted = Wanted::saved_place(&Progress::read(text("saved"))).expect("a place");
+        assert_eq!(tour_of(&after(fixture::start(), [fixture::open_tour(&wanted)])).screen().name, nearest);
+    }
+}
+
+#[test]
 fn each_named_place_opens_its_screen_or_its_station() {
     let places: Value = serde_json::from_str(&released("data/saved-state/0.1.7-early-places.json")).expect("JSON");
     for place in places.as_array().expect("a list") {
@@ -277,6 +294,7 @@ fn a_translation_of_a_released_tour_shows_english_where_it_has_no_text() {
         ("data/tour-languages/0.1.4.json", Some("race")),
         ("data/tour-languages/0.1.5.json", Some("tie")),
         ("data/tour-languages/0.1.6.json", None),
+        ("data/tour-languages/0.1.7.json", None),
     ] {
         let languages = [tour_file("en"), released(sample)];
         let taught = open(&tour_file(PLAN), &tour_file(LESSON), &languages, &Wanted::tour()).expect("a tour");
