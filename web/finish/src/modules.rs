@@ -30,7 +30,7 @@ pub(crate) fn compile_all() -> io::Result<()> {
     // This program is `BUILD_FOLDER/PROFILE/raftarium-finish`.
     let page = env::current_exe()?.with_file_name(format!("../{TARGET}/{PROFILE}/raftarium-ui.wasm"));
     if !page.exists() {
-        eprintln!("Compiling the site. The first time, this takes 3 to 5 minutes on two cores.");
+        eprintln!("Compiling the site. The first time, this takes about 6 minutes on two slow cores.");
         eprintln!("Meanwhile, you can read the article with still pictures in docs/article/en.md.");
     }
 

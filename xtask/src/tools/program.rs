@@ -50,7 +50,7 @@ struct Recipe {
     options: &'static [&'static str],
     /// The libraries in which the program spends its time. Optimizing the others would take longer than it ever saves.
     optimized: &'static [&'static str],
-    /// The usual duration on two cores.
+    /// The usual duration on two slow cores.
     minutes: u8,
 }
 
@@ -80,7 +80,7 @@ impl Program {
         let options = &["--locked", "--no-default-features", "--features", "rustls"];
         // Trunk hashes the page's module after each edit.
         let optimized = &["seahash"];
-        Self::trunk(LATEST_TRUNK, Registry::Crates(Recipe { package: "trunk", options, optimized, minutes: 6 }))
+        Self::trunk(LATEST_TRUNK, Registry::Crates(Recipe { package: "trunk", options, optimized, minutes: 9 }))
     }
 
     /// Trunk as a finished program.
@@ -159,7 +159,7 @@ impl Program {
         match &self.registry {
             Registry::Crates(recipe) => {
                 say::note(format_args!(
-                    "building {name} {version}, once. This adds about {} minutes on two cores",
+                    "building {name} {version}, once. This adds about {} minutes on two slow cores",
                     recipe.minutes
                 ));
                 cargo_install(place, recipe, version)
