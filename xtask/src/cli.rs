@@ -8,8 +8,8 @@ use crate::bench;
 use crate::steps::Step;
 
 const TOOLS: &str = "\
-All commands first install missing tools. To use these tools in your own shell, for example for `trunk serve`,
-run `. FOLDER/env.sh` with their folder.
+All commands first install missing tools.
+To use them in your own shell, as for `trunk serve`, run `. FOLDER/env.sh` with their folder.
 
 RAFTARIUM_TOOLS   the folder for the tools (default: a folder in your cache)
 RAFTARIUM_CHROME  the Chromium or Chrome for the browser tests
@@ -32,6 +32,8 @@ pub(crate) enum Command {
     /// Run `cargo test`, and also check the code, the npm package and the page
     Test(TestOptions),
     /// Write all generated files of the repository again, such as the figures and the article's still pictures
+    ///
+    /// The pictures need Node, and Chromium or Chrome.
     Generate(GenerateOptions),
     /// Build and pack the npm package, and print the path of the tarball
     Pack,
@@ -65,7 +67,7 @@ pub(crate) struct OutageOptions {
 #[derive(Debug, Args)]
 pub(crate) struct ServeOptions {
     /// The port [default: the first free one from 8080]
-    #[arg(long, value_name = "N")]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub(crate) port: Option<u16>,
     /// Leave the browser closed
     #[arg(long)]
@@ -193,6 +195,7 @@ mod tests {
         for line in [
             "deploy",
             "serve --port high",
+            "serve --port 0",
             "serve now",
             "test --only everything",
             "build --public-url",

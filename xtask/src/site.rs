@@ -7,7 +7,7 @@ use std::process::Command;
 
 use crate::cli::{BuildOptions, ServeOptions};
 use crate::error::{Error, Result};
-use crate::tools::Tools;
+use crate::tools::{Job, Tools};
 use crate::workspace::Profile;
 use crate::{fresh, npm, process, say, workspace};
 
@@ -47,12 +47,13 @@ fn need_tools_to_serve(tools: &mut Tools) -> Result<()> {
     let mut prepare = tools.wasm_command("cargo", Profile::Debug)?;
     prepare.args(FINISH).arg("prepare").env("TRUNK_PROFILE", "debug");
 
-    tools.need_site_tools_beside(Profile::Debug, || {
-        // Trunk begins with the same command, so it reports any failure, and then waits for a repair.
-        if process::run(&mut prepare).is_ok() {
-            say::note("the site is compiled. It opens when all tools are ready");
-        }
-    })
+    // Trunk begins with the same command, so it reports any failure, and then waits for a repair.
+    let work = Box::new(move || {
+        process::probe(&mut prepare);
+        Ok(())
+    });
+    let advice = "Meanwhile, you can read the article in docs/article/en.md.";
+    tools.need_site_tools_beside(Profile::Debug, Some(Job { name: "the site".to_owned(), minutes: 6, advice, work }))
 }
 
 /// Returns the port that the user wants, or else the first free port.

@@ -6,7 +6,8 @@
 
 use std::path::Path;
 use std::process::Command;
-use std::{env, io};
+use std::time::Duration;
+use std::{env, io, thread};
 
 use crate::{TARGET, cargo};
 
@@ -25,16 +26,25 @@ pub(crate) fn check_target() -> io::Result<()> {
     Err(io::Error::other(format!("Rust's target for wasm is missing. Run `rustup target add {TARGET}`")))
 }
 
-/// Compiles all modules. Before the first build, it also tells the user how long that takes.
+/// Compiles all modules. During the first build, it also tells the user how long that takes.
 pub(crate) fn compile_all() -> io::Result<()> {
     // This program is `BUILD_FOLDER/PROFILE/raftarium-finish`.
     let page = env::current_exe()?.with_file_name(format!("../{TARGET}/{PROFILE}/raftarium-ui.wasm"));
     if !page.exists() {
-        eprintln!("Compiling the site. The first time, this takes about 6 minutes on two slow cores.");
-        eprintln!("Meanwhile, you can read the article with still pictures in docs/article/en.md.");
+        thread::spawn(report_each_minute);
     }
 
     cargo::run(&[&["build", "--target", TARGET, "--profile", PROFILE], &selection(&MODULES)[..]].concat())
+}
+
+/// Reports the progress until the program ends. Cargo's lines soon push a single report off the screen, and later Cargo is silent
+/// for minutes.
+fn report_each_minute() {
+    for minute in 1.. {
+        eprintln!("Compiling the site for the first time: minute {minute} of about 6 on two slow cores.");
+        eprintln!("Meanwhile, you can read the article in docs/article/en.md.");
+        thread::sleep(Duration::from_secs(60));
+    }
 }
 
 /// Returns the arguments with which Cargo selects these packages.

@@ -10,12 +10,12 @@ mod node;
 mod oldest_rust;
 mod program;
 mod rust_target;
+mod together;
 mod version;
 
+use std::env;
 use std::path::{self, Path, PathBuf};
 use std::process::Command;
-use std::time::Instant;
-use std::{env, thread};
 
 use crate::error::{Error, Result};
 use crate::workspace::Profile;
@@ -25,6 +25,7 @@ use program::Program;
 
 pub(crate) use browser::BROWSER_REMEDY;
 pub(crate) use rust_target::{BARE, WASM};
+pub(crate) use together::Job;
 
 /// The tools that were requested so far, and their locations.
 #[derive(Debug, Clone)]
@@ -52,23 +53,23 @@ impl Tools {
 
     /// Provides Trunk, and the tools that it needs to build the page.
     pub(crate) fn need_site_tools(&mut self, profile: Profile) -> Result<()> {
-        self.need_site_tools_beside(profile, || {})
+        self.need_site_tools_beside(profile, None)
     }
 
-    /// Like [`Self::need_site_tools`]. If a tool is missing, `work` runs during its installation.
-    pub(crate) fn need_site_tools_beside(&mut self, profile: Profile, work: impl FnOnce()) -> Result<()> {
+    /// Like [`Self::need_site_tools`]. If a tool is missing, the `other` job runs during its installation.
+    pub(crate) fn need_site_tools_beside(&mut self, profile: Profile, other: Option<Job<'_>>) -> Result<()> {
         self.need_rust_target(WASM)?;
         let mut programs = self.wasm_programs(profile)?;
         programs.push(self.choose_trunk()?);
 
-        self.need(&programs, work)?;
+        self.need(&programs, other)?;
         self.folder.write_env(&self.path)
     }
 
     /// Provides the standard library for wasm and `wasm-bindgen`, and `wasm-opt` for a release.
     pub(crate) fn need_wasm_tools(&mut self, profile: Profile) -> Result<()> {
         self.need_rust_target(WASM)?;
-        self.need(&self.wasm_programs(profile)?, || {})
+        self.need(&self.wasm_programs(profile)?, None)
     }
 
     fn wasm_programs(&self, profile: Profile) -> Result<Vec<Program>> {
@@ -82,27 +83,30 @@ impl Tools {
         Ok(programs)
     }
 
-    /// Returns the Trunk that is ready soonest. Building Trunk takes longer than building the site, so a finished program comes
+    /// Returns the Trunk that is ready soonest. Building Trunk takes longer than building the site, so a prebuilt program comes
     /// first, even if it is older.
     fn choose_trunk(&self) -> Result<Program> {
-        let (latest, finished) = (Program::latest_trunk()?, Program::finished_trunk()?);
+        let (latest, prebuilt) = (Program::latest_trunk()?, Program::prebuilt_trunk()?);
         if !self.is_missing(&latest) {
             return Ok(latest);
         }
-        if !self.is_missing(&finished) {
-            return Ok(finished);
-        }
-        if process::find("micromamba").is_none() {
-            return Ok(latest);
+        if !self.is_missing(&prebuilt) {
+            return Ok(prebuilt);
         }
 
-        match self.install(&finished) {
-            Ok(()) => Ok(finished),
-            Err(reason) => {
-                say::note(format_args!("{reason} Building Trunk instead."));
-                Ok(latest)
+        if process::find("micromamba").is_some() {
+            match together::run(vec![self.installation(&prebuilt)]) {
+                Ok(()) => return Ok(prebuilt),
+                Err(reason) => say::note(reason),
             }
         }
+
+        say::note(format_args!(
+            "PATH has no Trunk in version {}, so xtask builds it. A prebuilt Trunk from a package manager saves these {} minutes",
+            latest.fits,
+            latest.minutes()
+        ));
+        Ok(latest)
     }
 
     /// Provides the standard library for `target`.
@@ -135,7 +139,7 @@ impl Tools {
     pub(crate) fn semver_checks(&mut self) -> Result<Command> {
         let program = Program::semver_checks();
         let name = program.name;
-        self.need(&[program], || {})?;
+        self.need(&[program], None)?;
         Ok(self.command(name))
     }
 
@@ -179,18 +183,12 @@ impl Tools {
         Command::new(found.unwrap_or_else(|| program.into()))
     }
 
-    /// Installs the missing `programs` at the same time, and runs `work` meanwhile. Then puts all of them on the PATH of later
-    /// commands.
-    fn need(&mut self, programs: &[Program], work: impl FnOnce()) -> Result<()> {
+    /// Installs the missing `programs` at the same time, and runs the `other` job meanwhile. Then puts all programs on the
+    /// PATH of later commands.
+    fn need(&mut self, programs: &[Program], other: Option<Job<'_>>) -> Result<()> {
         let missing = Vec::from_iter(programs.iter().filter(|program| self.is_missing(program)));
         if !missing.is_empty() {
-            let tools = &*self;
-            thread::scope(|scope| {
-                let installations =
-                    Vec::from_iter(missing.iter().map(|&program| scope.spawn(|| tools.install(program))));
-                work();
-                installations.into_iter().try_for_each(|thread| thread.join().expect("installations don't panic"))
-            })?;
+            together::run(missing.into_iter().map(|program| self.installation(program)).chain(other).collect())?;
         }
 
         for program in programs {
@@ -211,11 +209,9 @@ impl Tools {
         self.folder.installed(&program.folder()).is_none() && !program.is_on_path()
     }
 
-    fn install(&self, program: &Program) -> Result<()> {
-        let start = Instant::now();
-        self.folder.install(&program.folder(), |place| program.install(place))?;
-        say::note(format_args!("{} is ready after {}", program.name, say::duration(start.elapsed())));
-        Ok(())
+    fn installation<'a>(&'a self, program: &'a Program) -> Job<'a> {
+        let work = Box::new(|| self.folder.install(&program.folder(), |place| program.install(place)).map(drop));
+        Job { name: program.to_string(), minutes: program.minutes(), advice: "", work }
     }
 }
 

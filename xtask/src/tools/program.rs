@@ -3,19 +3,19 @@
 //! They come from the package registries, which every machine that builds this repository can reach.
 
 use std::env::consts::EXE_SUFFIX;
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::{fmt, fs};
 
 use super::node;
 use super::version::Fits;
 use crate::error::{Error, Result};
-use crate::{process, say, workspace};
+use crate::{process, workspace};
 
 /// The version of Trunk that xtask builds.
 const LATEST_TRUNK: &str = "0.22.1";
 /// The newest version of Trunk that conda-forge has.
-const FINISHED_TRUNK: &str = "0.21.14";
+const PREBUILT_TRUNK: &str = "0.21.14";
 
 /// A program in the version that this repository needs.
 #[derive(Debug)]
@@ -27,7 +27,7 @@ pub(super) struct Program {
     /// The version that xtask installs.
     version: String,
     /// The versions on PATH that make an installation unnecessary.
-    fits: Fits,
+    pub(super) fits: Fits,
     registry: Registry,
 }
 
@@ -38,7 +38,7 @@ enum Registry {
     Crates(Recipe),
     /// Installs the package.
     Npm { package: &'static str },
-    /// Installs the finished program with micromamba.
+    /// Installs the prebuilt program with micromamba.
     CondaForge,
 }
 
@@ -83,9 +83,9 @@ impl Program {
         Self::trunk(LATEST_TRUNK, Registry::Crates(Recipe { package: "trunk", options, optimized, minutes: 9 }))
     }
 
-    /// Trunk as a finished program.
-    pub(super) fn finished_trunk() -> Result<Self> {
-        Self::trunk(FINISHED_TRUNK, Registry::CondaForge)
+    /// Trunk as a prebuilt program.
+    pub(super) fn prebuilt_trunk() -> Result<Self> {
+        Self::trunk(PREBUILT_TRUNK, Registry::CondaForge)
     }
 
     fn trunk(version: &str, registry: Registry) -> Result<Self> {
@@ -136,7 +136,7 @@ impl Program {
         folders.into_iter().find(|folder| folder.join(&file).is_file())
     }
 
-    /// Installs the finished program from conda-forge into `place`. Without its dependencies, nothing else gets on PATH.
+    /// Installs the prebuilt program from conda-forge into `place`. Without its dependencies, nothing else gets on PATH.
     fn install_with_micromamba(&self, place: &Path) -> Result<()> {
         let Self { name, project, version, .. } = self;
 
@@ -153,29 +153,36 @@ impl Program {
         Err(Error::Repository(format!("The {name} of conda-forge doesn't run on this machine")))
     }
 
+    /// Returns the usual duration of the installation on two slow cores.
+    pub(super) fn minutes(&self) -> u8 {
+        match &self.registry {
+            Registry::Crates(recipe) => recipe.minutes,
+            Registry::Npm { .. } | Registry::CondaForge => 0,
+        }
+    }
+
     /// Installs the program from its registry into `place`.
     pub(super) fn install(&self, place: &Path) -> Result<()> {
-        let Self { name, version, .. } = self;
+        let Self { name, version, fits, .. } = self;
         match &self.registry {
-            Registry::Crates(recipe) => {
-                say::note(format_args!(
-                    "building {name} {version}, once. This adds about {} minutes on two slow cores",
-                    recipe.minutes
-                ));
-                cargo_install(place, recipe, version)
-            }
+            Registry::Crates(recipe) => cargo_install(place, recipe, version).map_err(|error| Error::Missing {
+                what: format!("{self} could not be built, because {}", error.to_string().trim_end_matches('.')),
+                remedy: format!("Put a prebuilt {name} in version {fits} on your PATH, and try again."),
+            }),
             Registry::Npm { package } => {
                 node::check()?;
-                say::note(format_args!("installing {name} {version} from npm, a few seconds"));
                 let mut npm = Command::new(process::NPM);
                 npm.args(["install", "--silent", "--no-audit", "--no-fund", "--prefix"]).arg(place);
                 process::run(npm.arg(format!("{package}@{version}")))
             }
-            Registry::CondaForge => {
-                say::note(format_args!("installing {name} {version} from conda-forge, a few seconds"));
-                self.install_with_micromamba(place)
-            }
+            Registry::CondaForge => self.install_with_micromamba(place),
         }
+    }
+}
+
+impl fmt::Display for Program {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{} {}", self.name, self.version)
     }
 }
 
@@ -211,7 +218,7 @@ mod tests {
 
     #[test]
     fn trunk_toml_accepts_each_trunk_that_xtask_installs() {
-        for trunk in [Program::latest_trunk(), Program::finished_trunk()].map(Result::unwrap) {
+        for trunk in [Program::latest_trunk(), Program::prebuilt_trunk()].map(Result::unwrap) {
             assert!(trunk.fits.is_reported_in(&trunk.version), "{trunk:?}");
         }
     }

@@ -1,5 +1,7 @@
 //! Decides whether the version of a program fits.
 
+use std::fmt;
+
 /// The versions of a program that this repository can use.
 #[derive(Debug)]
 pub(super) enum Fits {
@@ -21,6 +23,17 @@ impl Fits {
             Self::Exactly(version) => word == version,
             Self::AtLeast(oldest) => numbers(word).is_some_and(|version| version >= *oldest),
         })
+    }
+}
+
+impl fmt::Display for Fits {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Exactly(version) => formatter.write_str(version),
+            Self::AtLeast(oldest) => {
+                write!(formatter, "{} or newer", Vec::from_iter(oldest.iter().map(u32::to_string)).join("."))
+            }
+        }
     }
 }
 
