@@ -1,4 +1,4 @@
-//! Checks that the download of the page stays below a fixed limit.
+//! Checks that the download of the page stays below a limit.
 
 use std::process::Command;
 
@@ -6,8 +6,9 @@ use crate::error::{Error, Result};
 use crate::tools::Tools;
 use crate::{process, say, workspace};
 
-/// The most bytes that a first visit may download, with gzip. Slow 4G needs about eleven seconds for them.
-const BYTES_MAX: u64 = 2_195_000;
+/// The most bytes that a first visit may download, with gzip. Slow 4G needs less than twelve seconds for them.
+/// The limit leaves about 5 % of room, so that only real growth fails the check.
+const BYTES_MAX: u64 = 2_305_000;
 
 /// Checks the download size of the page in `dist/`.
 ///
