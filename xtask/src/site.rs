@@ -36,7 +36,7 @@ pub(crate) fn serve(options: &ServeOptions) -> Result<()> {
     }
     trunk.args(&options.trunk_arguments);
     say::note(format_args!(
-        "starting Trunk. When it says \"server listening\", open http://127.0.0.1:{port}/. Ctrl-C stops it"
+        "starting Trunk. After its build, the site is at http://127.0.0.1:{port}/. Ctrl-C stops it"
     ));
     process::become_program(&mut trunk)
 }

@@ -40,7 +40,7 @@ pub(crate) fn compile_all() -> io::Result<()> {
 /// Reports the progress until the program ends. Cargo's lines soon push a single report off the screen, and later Cargo is silent
 /// for minutes.
 fn report_each_minute() {
-    for minute in 1.. {
+    for minute in 1..=u32::MAX {
         eprintln!("Compiling the site for the first time: minute {minute} of about 6 on two slow cores.");
         eprintln!("Meanwhile, you can read the article in docs/article/en.md.");
         thread::sleep(Duration::from_secs(60));
