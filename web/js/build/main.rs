@@ -23,8 +23,12 @@ fn main() {
     let own = fs::read_to_string("src/types.d.ts").expect("types.d.ts is readable");
     let typescript = types.iter().map(typescript::declare).collect::<String>() + &own;
     let conversions: String = types.iter().map(rust::convert).collect();
-    let all =
-        format!("{conversions}\n#[wasm_bindgen(typescript_custom_section)]\nconst TYPES: &str = {typescript:?};\n");
+    let items =
+        format!("{conversions}\n#[wasm_bindgen(typescript_custom_section)]\nconst TYPES: &str = {typescript:?};");
+
+    // A panic names its source file, and the path of this file would tell the folders of the author's machine. Inside a macro, a
+    // panic names the place of the macro's call instead.
+    let all = format!("macro_rules! generated_items {{ () => {{\n{items}\n}} }}\n");
     let folder = env::var("OUT_DIR").expect("Cargo sets the folder");
     fs::write(Path::new(&folder).join("types.rs"), all).expect("the folder is writable");
 }

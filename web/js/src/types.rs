@@ -22,6 +22,7 @@ mod generated {
     use super::*;
 
     include!(concat!(env!("OUT_DIR"), "/types.rs"));
+    generated_items!();
 }
 
 /// Settings that callers can omit.
