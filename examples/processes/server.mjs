@@ -1,6 +1,6 @@
 // @ts-check
 // A replicated counter. Start `node server.mjs 1`, `2` and `3`, each with the same variable SECRET.
-// Set FIRST_START=1 for the first start of a server, and FIRST_START=0 for each later one.
+// Set FIRST_START=1 only for the first start of a server.
 
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -33,8 +33,7 @@ const node = await RaftNode.start({
   voters,
   cluster: `counter on port ${port}`,
   storage: fileStorage(`data/${id}`),
-  // Without the variable, the server starts on any folder, and only warns about an empty one.
-  ...(process.env.FIRST_START ? { firstStart: process.env.FIRST_START === "1" } : {}),
+  firstStart: process.env.FIRST_START === "1",
   send: transport.send,
   apply(command) {
     const { client, number } = decode(command);

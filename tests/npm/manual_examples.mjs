@@ -23,6 +23,7 @@ const BEFORE = [
   [/^class Raft/, 'import { Server } from "raftarium/testing";'],
   [/^const .* = await explain/, 'import { explain } from "raftarium/explain";'],
   [/await explain/, `const [a, b] = [${log}, ${log}];`],
+  [/\.\.\.options,/, "const options = { id: 1, voters: [1], firstStart: true, storage: { load: async () => null, save: async () => {} }, send() {} };"],
   [/await check/, `const recording = ${contents("observe/tests/recordings/broken/forgotten-one-vote-per-term.jsonl")};`],
 ];
 
@@ -31,7 +32,7 @@ const CLUSTER = `import { RaftNode } from "raftarium/node";
   const nodes: RaftNode[] = [];
   for (const id of [1, 2, 3, 4]) {
     const storage = { load: async () => null, save: async () => {} }, times = { electionTimeoutMin: 2_000 * id ** 3, electionTimeoutMax: 2_100 * id ** 3 };
-    nodes.push(await RaftNode.start({ id, voters: id < 4 ? [1, 2, 3] : [], storage, ...times, apply() {}, restore() {},
+    nodes.push(await RaftNode.start({ id, voters: id < 4 ? [1, 2, 3] : [], firstStart: true, storage, ...times, apply() {}, restore() {},
       send: (to, message) => nodes[to - 1]?.receive(message), snapshot: () => new Uint8Array() }));
   }
   const node = nodes[0]!;

@@ -55,7 +55,7 @@ class World {
       id,
       voters: IDS,
       seed: 1,
-      firstStart: this.usesFirstStart ? disk.length === 0 : undefined,
+      firstStart: this.usesFirstStart ? disk.length === 0 : null,
       storage: {
         load: async () => [...disk],
         save: ({ records, replace }) =>

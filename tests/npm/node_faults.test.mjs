@@ -21,7 +21,7 @@ const rejects = async () => throws();
 /** @param {import("node:test").TestContext} t @param {object} more */
 async function start(t, more = {}) {
   const storage = { load: async () => null, save: async () => {} };
-  const node = await RaftNode.start({ id: 1, voters: [1], storage, send() {}, apply: () => 7, snapshot: () => BYTE, restore() {}, ...more });
+  const node = await RaftNode.start({ id: 1, voters: [1], firstStart: null, storage, send() {}, apply: () => 7, snapshot: () => BYTE, restore() {}, ...more });
   t.after(() => node.close().catch(() => {}));
   return node;
 }

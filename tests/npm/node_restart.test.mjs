@@ -90,7 +90,7 @@ test("a refused first start can be repeated on an own storage", async (t) => {
 
 test("a later version of a program replays onto the stored initial state, and never onto its own", async (t) => {
   const servers = new Servers(t, [1]);
-  await run(servers, new Journal("old ").machine, ["a"]);
+  await run(servers, { ...new Journal("old ").machine, firstStart: true }, ["a"]);
   const later = new Journal("new ");
 
   await assert.rejects(run(servers, { ...later.machine, restore: broken }), { code: "invalid-argument", message: /first start.*broken/ });
@@ -102,7 +102,7 @@ test("a later version of a program replays onto the stored initial state, and ne
 test("a program without firstStart and without a working restore keeps its state in memory", async (t) => {
   const servers = new Servers(t, [1]);
   const unfinished = { snapshot: () => new Uint8Array(), restore: broken };
-  await run(servers, { ...new Journal().machine, ...unfinished }, ["a"]);
+  await run(servers, { ...new Journal().machine, ...unfinished, firstStart: null }, ["a"]);
 
   const fresh = new Journal();
   await run(servers, { ...fresh.machine, ...unfinished });
@@ -113,7 +113,7 @@ test("a program without firstStart and without a working restore keeps its state
 test("a program without firstStart whose snapshot has never worked still restarts", async (t) => {
   const servers = new Servers(t, [2]);
   const unfinished = () => ({ snapshot: broken, restore: broken });
-  await servers.start(2, unfinished);
+  await servers.start(2, () => ({ ...unfinished(), firstStart: null }));
   await (await servers.leader()).node.propose(Uint8Array.of(7));
   await servers.close(2);
 

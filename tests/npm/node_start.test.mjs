@@ -32,13 +32,16 @@ test("firstStart must fit the storage, and a refusal changes nothing", async (t)
   assert.deepEqual(servers.warnings, []);
 });
 
-test("without firstStart, an empty storage gets a warning", async (t) => {
+test("without firstStart, an empty storage is refused, and a storage with data opens", async (t) => {
   const servers = new Servers(t, [2]);
-  await servers.start(3, () => ({ firstStart: null }));
+  const message = new RegExp(`storage of server 2 is empty.*${REMEDY.source}.*has never run, pass \`firstStart: true\``);
+  for (const voters of [[2], []]) await assert.rejects(servers.start(2, () => ({ voters })), { code: "storage-empty", message });
+  assert.deepEqual(readdirSync(servers.folderOf(2)), []);
+
+  await runOnce(servers, 2, () => ({ firstStart: null }));
   await servers.start(2);
-  assert.equal(servers.warnings.length, 1);
-  assert.match(servers.warnings.join(), /storage of server 2 is empty/);
-  assert.match(servers.warnings.join(), REMEDY);
+  assert.deepEqual((await servers.leader()).list, [1, 2, 3]);
+  assert.deepEqual(servers.warnings, []);
 });
 
 test("a file that was cut at any byte is refused, and stays as it is", async (t) => {
@@ -75,9 +78,9 @@ test("a missing, damaged or outdated file `end` refuses nothing", async (t) => {
   assert.match(servers.warnings.join(), /ends with an incomplete write.*If the file was cut/);
 });
 
-for (const { ids, firstStart } of [{ ids: [11, 12, 13, 14], firstStart: false }, { ids: [21, 22, 23, 24], firstStart: null }]) {
+for (const [tens, firstStart] of /** @type {const} */ ([[10, false], [20, null], [30, undefined]])) {
   test(`with firstStart: ${firstStart}, a follower on an older copy names the cause, and the remedy works`, async (t) => {
-    const [boss = 0, other = 0, victim = 0, fresh = 0] = ids;
+    const [boss, other, victim, fresh] = [tens + 1, tens + 2, tens + 3, tens + 4];
     const servers = new Servers(t, [boss, other, victim]);
     // The leader's clock stops after the election, and nobody else calls one. Only this leader knows the acknowledgements.
     let end = Infinity;
@@ -97,12 +100,12 @@ for (const { ids, firstStart } of [{ ids: [11, 12, 13, 14], firstStart: false },
     await servers.close(victim);
     await servers.start(other, () => ({ ...later(), ...patient }));
     cpSync(copy, folder, { recursive: true });
-    const { errors } = await servers.start(victim, () => ({ firstStart, ...patient }));
+    const { errors } = await servers.start(victim, () => ({ ...(firstStart !== undefined && { firstStart }), ...patient }));
     const told = () => [...errors.map(({ message }) => message), ...servers.warnings].find((text) => text.includes(`server ${victim} has acknowledged`));
     await until("the follower names the cause", () => leader.read().then(told));
 
     assert.match(told(), REMEDY);
-    assert.deepEqual(errors.map(({ code }) => code), firstStart === false ? ["damaged-storage"] : []);
+    assert.deepEqual(errors.map(({ code }) => code), firstStart === null ? [] : ["damaged-storage"]);
     assert.match(servers.warnings.join(), new RegExp(`server ${victim} has lost entries`));
 
     await servers.close(victim);
@@ -132,7 +135,7 @@ const broken = () => {
   throw new Error("broken");
 };
 
-test("a snapshot that can't be stored or restored fails the start, or warns a program without firstStart", async (t) => {
+test("a snapshot that can't be stored or restored fails the start, or warns a program with firstStart: null", async (t) => {
   const servers = new Servers(t, [7]);
   /** @type {[any, RegExp][]} */
   const cases = [
@@ -144,7 +147,7 @@ test("a snapshot that can't be stored or restored fails the start, or warns a pr
   for (const [wrong, message] of cases) await assert.rejects(servers.start(7, () => ({ ...first(), ...wrong })), { code: "invalid-argument", message });
   assert.deepEqual(readdirSync(servers.folderOf(7)), []);
 
-  await runOnce(servers, 7, () => /** @type {any} */ ({ snapshot: () => "[]", restore: () => assert.fail("an earlier program gets no such call") }));
+  await runOnce(servers, 7, () => /** @type {any} */ ({ firstStart: null, snapshot: () => "[]", restore: () => assert.fail("this program gets no such call") }));
   assert.match(servers.warnings.join(), /snapshot returns a value of type string.*Server 7 may stop/);
 });
 
@@ -171,7 +174,7 @@ test("a state that changes between snapshot and restore gets a warning", async (
   // This one drops a number, which shows only with a stored snapshot.
   const dropping = new Servers(t, [9]);
   /** @type {import("./servers.mjs").Changes} */
-  const changes = (server) => ({ snapshotAfterEntries: 1, restore: (bytes) => void (server.list = [...bytes].slice(1)) });
+  const changes = (server) => ({ firstStart: null, snapshotAfterEntries: 1, restore: (bytes) => void (server.list = [...bytes].slice(1)) });
   await runOnce(dropping, 9, changes);
   assert.equal(warned(dropping), 0);
   await dropping.start(9, changes);

@@ -25,7 +25,7 @@ function folderOf(t, name = "") {
 }
 
 const start = (folder, more = {}) =>
-  RaftNode.start({ id: 1, voters: [1], storage: fileStorage(folder), send() {}, apply() {}, snapshot: () => BYTE, restore() {}, ...more });
+  RaftNode.start({ id: 1, voters: [1], firstStart: null, storage: fileStorage(folder), send() {}, apply() {}, snapshot: () => BYTE, restore() {}, ...more });
 
 for (const name of ["a", "long".repeat(30)]) {
   test(`a second start is refused before it writes, in a folder with ${name.length} letters`, async (t) => {
@@ -131,8 +131,8 @@ for (const [who, ours, theirs, reason] of [
 }
 
 test("a secret that is not set is refused", () => {
-  for (const secret of [undefined, "", "short"]) {
-    assert.throws(() => webSocketTransport({ peers: {}, WebSocket, receive() {}, secret }), { code: "invalid-argument" });
+  for (const secret of [{}, { secret: undefined }, { secret: "" }, { secret: "short" }]) {
+    assert.throws(() => webSocketTransport({ peers: {}, WebSocket, receive() {}, ...secret }), { code: "invalid-argument", message: /^secret must/ });
   }
 });
 

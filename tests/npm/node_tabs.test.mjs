@@ -105,7 +105,7 @@ test("a second server on one database is refused, and a closed one leaves it fre
   const tab = await open(await browser.newContext());
   const codes = await tab.evaluate(async () => {
     const [{ RaftNode }, { indexedDBStorage }] = await Promise.all(["node", "node/indexeddb"].map((name) => import(`../../web/js/${name}.js`)));
-    const start = (storage) => RaftNode.start({ id: 1, voters: [1], storage, send() {}, apply() {}, snapshot: () => new Uint8Array(), restore() {} });
+    const start = (storage) => RaftNode.start({ id: 1, voters: [1], firstStart: null, storage, send() {}, apply() {}, snapshot: () => new Uint8Array(), restore() {} });
     const storage = await indexedDBStorage("twice");
     const first = await start(storage);
     const second = await start(await indexedDBStorage("twice")).catch((error) => error.code);

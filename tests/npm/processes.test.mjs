@@ -41,13 +41,14 @@ function copyExample() {
   return cwd;
 }
 
-test("FIRST_START must fit the folder, and a server without it always starts", async (t) => {
+test("only FIRST_START=1 starts on an empty folder, and on no other folder", async (t) => {
   const cwd = copyExample();
   t.after(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));
   /** The starts follow each other on the same folder. @type {[string | undefined, RegExp][]} */
   const starts = [
     ["0", /code: 'storage-empty'/],
-    [undefined, /^(?=.*storage of server 1 is empty).*Server 1 listens/s],
+    [undefined, /code: 'storage-empty'/],
+    ["1", /^Server 1 listens/],
     [undefined, /^Server 1 listens/],
     ["1", /code: 'storage-not-empty'/],
     ["0", /^Server 1 listens/],

@@ -70,11 +70,13 @@ export interface RaftNodeOptions<Answer = unknown> {
    */
   storage: Storage;
   /**
-   * Whether this id starts for the first time. `false` refuses an empty storage, and `true` refuses all others. Take the
-   * value from the operator, never from the storage. With both values, a wrong `snapshot` fails the start, and a server
-   * stops if the leader reports that it has lost entries.
+   * Whether this id starts for the first time. `true` needs an empty storage. With `false` or without this option, an empty
+   * storage is refused, because its server may have lost data. Take the value from the operator, never from the storage.
    *
-   * Without this option, these mistakes only get warnings. `null` ends the warning about an empty storage.
+   * `null` starts on any storage, and only warns if the leader reports lost entries, which otherwise stop the server. The
+   * cluster can then lose committed commands when a storage is emptied.
+   *
+   * With `true` or `false`, a wrong `snapshot` also fails the start. Otherwise, it only gets a warning.
    */
   firstStart?: boolean | null;
   /** Sends a message to another server. Messages may get lost, and may arrive in any order or several times. */
@@ -94,7 +96,8 @@ export interface RaftNodeOptions<Answer = unknown> {
    * Replaces your whole state machine with the one in the snapshot. Each start calls it and then replays the log, so a state
    * in a file or a database contains each command once. It must also repair a state that a crash has left half written.
    *
-   * Without `firstStart`, a start skips this call if it would restore the initial state, and `snapshot` already returns it.
+   * Unless `firstStart` is `true` or `false`, a start skips this call if it would restore the initial state, and `snapshot`
+   * already returns it.
    */
   restore(snapshot: Uint8Array): void;
   /** Is called after a change of `role`, `term`, `leader` or `applied`. */
@@ -224,7 +227,7 @@ export type RaftNodeErrorCode =
   | "damaged-storage"
   /** The storage belongs to another server, or to another cluster. */
   | "foreign-storage"
-  /** The storage is empty, but `firstStart` is `false`. */
+  /** The storage is empty, but `firstStart` is neither `true` nor `null`. */
   | "storage-empty"
   /** The storage has records, but `firstStart` is `true`. */
   | "storage-not-empty"

@@ -1,8 +1,8 @@
 // @ts-check
 // Notices a server that has lost data, and words the remedy.
 //
-// An emptied storage looks like a new one, so only the option `firstStart` tells them apart. An older copy of a storage looks
-// intact, so only the leader notices it, and sends a notice to the follower. Earlier versions refuse that message.
+// An emptied storage looks like a new one, so only the option `firstStart` can allow a start on it. An older copy of a storage
+// looks intact, so only the leader notices it, and sends a notice to the follower. Earlier versions refuse that message.
 
 import { RaftariumError } from "../shell/error.js";
 import { warn } from "../shell/warn.js";
@@ -33,16 +33,16 @@ export const damaged = (cause) => refusal("damaged-storage", `${cause}. ${REMEDY
 
 /** Throws an error if the stored records contradict the option `firstStart`. @param {Identity} server @param {Uint8Array[]} records */
 export function checkFirstStart({ id, firstStart }, records) {
-  if (records.length > 0) {
-    if (firstStart !== true) return;
+  if (firstStart === null) return;
+
+  if (records.length > 0 && firstStart) {
     const message = `server ${id} has run on this storage before. Start it with \`firstStart: false\`, which also notices an emptied storage`;
     throw refusal("storage-not-empty", message);
   }
-
-  const empty = `the storage of server ${id} is empty`;
-  const lost = `If this id has run before, the path is wrong or the data is lost. ${REMEDY}`;
-  if (firstStart === false) throw refusal("storage-empty", `${empty}. ${lost}. Only an id that has never run needs \`firstStart: true\``);
-  if (firstStart === undefined) warn(`${empty}. ${lost}. The option \`firstStart\` ends this warning.`);
+  if (records.length === 0 && !firstStart) {
+    const lost = `If this id has run before, the path is wrong or the data is lost. ${REMEDY}`;
+    throw refusal("storage-empty", `the storage of server ${id} is empty. ${lost}. If this id has never run, pass \`firstStart: true\` for this one start`);
+  }
 }
 
 /** Warns on the leader, and returns the message for the follower. @param {Notice} notice */
@@ -63,7 +63,7 @@ export function noticeIn(message) {
 
 /**
  * Compares a notice with the own log. A server whose right storage is back has the entries again, and ignores the notice.
- * Returns the error that stops the server. A program without `firstStart` only gets a warning.
+ * Returns the error that stops the server. A program with `firstStart: null` accepts losses, and only gets a warning.
  *
  * @param {Notice} notice
  * @param {Identity & { term: number, lastIndex: number }} server
@@ -73,7 +73,7 @@ export function confirmLoss({ cluster, to, term, acknowledged }, server) {
   if (!isAddressed || !Number.isSafeInteger(acknowledged) || server.lastIndex >= acknowledged) return undefined;
 
   const error = damaged(`server ${to} has acknowledged the entries up to ${acknowledged}, but its storage has lost some of them`);
-  if (typeof server.firstStart === "boolean") return error;
+  if (server.firstStart !== null) return error;
   warn(`${error.message}.`);
   return undefined;
 }

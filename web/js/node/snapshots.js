@@ -5,8 +5,8 @@
 // So the first start stores the initial state, which serves as the snapshot until the server takes a regular one.
 //
 // The start also tries `snapshot` and `restore`, because a mistake would otherwise show only after thousands of commands.
-// A program without the option `firstStart` gets warnings in place of errors, and no unnecessary
-// call of `restore`, which could harm its state.
+// Unless its option `firstStart` is true or false, a program gets warnings in place of errors, and no unnecessary call of
+// `restore`, which could harm its state.
 
 import { RaftariumError } from "../shell/error.js";
 import { bytesOf } from "../shell/proxy.js";

@@ -25,10 +25,10 @@ export interface TransportOptions {
   WebSocket?: new (url: string) => Socket;
   /**
    * A random text with at least 16 characters, which all servers share. Both ends of a connection must prove that they
-   * know it. Without this option, the transport trusts everyone, and warns. `null` ends the warning, and `undefined` is an
-   * error, so you can pass a variable of the environment.
+   * know it. With `null`, everyone who reaches the server can change its data. `undefined` is refused when the transport is
+   * created, so you can pass a variable of the environment.
    */
-  secret?: string | null | undefined;
+  secret: string | null | undefined;
   /** The web pages that may connect, such as `https://example.org`. The default is none. */
   origins?: readonly string[];
   /** The time in milliseconds after which a silent connection is replaced: 1,000 to 600,000. The default is 5,000. */

@@ -51,13 +51,14 @@ function check(options) {
   }
   if (!Array.isArray(origins)) throw invalid("origins must be a list of texts", origins, "a list of texts");
   if (!(timeout >= PAUSE_MAX && timeout <= IDLE_MAX)) throw invalid(`timeout is ${timeout}, but must be 1000 to 600000`, timeout, "1000 to 600000");
-  // A variable of the environment that is not set must not open the server to everyone.
-  if ("secret" in options && secret !== null && !(typeof secret === "string" && secret.length >= SECRET_MIN)) {
+  // A forgotten option or a variable of the environment that is not set must not open the server to everyone.
+  if (secret !== null && !(typeof secret === "string" && secret.length >= SECRET_MIN)) {
     const allowed = `a text with at least ${SECRET_MIN} characters, or null`;
-    throw invalid(`secret must be ${allowed}`, typeof secret, allowed);
+    const advice = "Give all servers the same random text. With null, everyone who reaches this server can change its data";
+    throw invalid(`secret must be ${allowed}. ${advice}`, typeof secret, allowed);
   }
-  // A server can run with these settings, so they are no errors.
-  if (secret === undefined) warn("without a `secret`, everyone who reaches this server can change its data. `secret: null` ends this warning.");
+
+  // A server can run with the remaining mistakes, so they are no errors.
   warnOfUnknownOptions("the transport", options, OPTIONS);
   for (const [id, url] of Object.entries(peers)) {
     if (!/^\d+$/.test(id)) warn(`peers has ${JSON.stringify(id)}, which is no id of a server.`);
