@@ -2,6 +2,7 @@
 // Nothing overtakes an async `apply`, `snapshot` or `restore`.
 
 import assert from "node:assert/strict";
+import { getEventListeners } from "node:events";
 import { test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 
@@ -11,7 +12,7 @@ import { until } from "./until.mjs";
 const NUMBERS = Array.from({ length: 30 }, (_, place) => place + 1);
 
 /** The options of a server that calls no election. */
-const PATIENT = { electionTimeoutMin: 600_000, electionTimeoutMax: 700_000 };
+const PATIENT = { firstStart: null, electionTimeoutMin: 600_000, electionTimeoutMax: 700_000 };
 
 /** A clock that moves only with `tick`, so that a leader never steps down on a slow machine. Its timers are real. */
 function steppedClock() {
@@ -42,6 +43,7 @@ test("concurrent commands take effect in order, and all survive snapshots and a 
   };
   /** @type {import("./servers.mjs").Changes} */
   const changes = (server) => ({
+    firstStart: null,
     snapshotAfterEntries: 4,
     apply: ([number = 0]) => slowly(40 - number, () => server.list.push(number)),
     snapshot: () => slowly(5, () => Uint8Array.from(server.list)),
@@ -63,6 +65,7 @@ test("concurrent commands take effect in order, and all survive snapshots and a 
 test("a read sees each earlier command, and no half of a later one", async (t) => {
   const servers = new Servers(t, [1]);
   const { list } = await servers.start(1, (server) => ({
+    firstStart: null,
     storage: memory(),
     async apply([number = 0]) {
       server.list.push(number);
@@ -91,6 +94,7 @@ test("a rejected apply stops the server before the next command, and a restart r
   for (const reason of [new Error("the database is down"), undefined]) {
     const servers = new Servers(t, [1]);
     const { node, list } = await servers.start(1, (server) => ({
+      firstStart: null,
       snapshotAfterEntries: 1,
       apply: async ([number = 0]) => (number === 2 ? Promise.reject(reason) : server.list.push(number)),
     }));
@@ -111,6 +115,7 @@ test("close waits for the running apply, and a slow apply gets a warning", async
   // Long timers end at once.
   const clock = { now: () => performance.now(), setTimeout: (/** @type {() => void} */ act, /** @type {number} */ delay) => setTimeout(act, delay > 1_000 ? 0 : delay), clearTimeout };
   const { node, list } = await servers.start(1, (server) => ({
+    firstStart: null,
     clock,
     async apply(command) {
       begun.open();
@@ -139,7 +144,7 @@ for (const slowCall of ["apply", "snapshot"]) {
     const hold = async (/** @type {string} */ name) => name === slowCall && (begun.open(), slow.opened);
     const [storage, leadersStorage] = [memory(), memory()];
     const clock = steppedClock();
-    const leader = await servers.start(1, () => ({ clock, storage: leadersStorage, snapshotAfterEntries: 1 }));
+    const leader = await servers.start(1, () => ({ firstStart: null, clock, storage: leadersStorage, snapshotAfterEntries: 1 }));
     await servers.start(2, () => ({ ...PATIENT, storage: memory() }));
     /** Each read keeps the leader's majority while its time passes. @param {string} story @param {() => unknown} holds */
     const leadUntil = (story, holds) => until(story, () => leader.node.read().then(clock.tick).then(holds));
@@ -180,3 +185,32 @@ for (const slowCall of ["apply", "snapshot"]) {
     assert.deepEqual(again.list, leader.list);
   });
 }
+
+test("calls that wait together share one timer and one listener, and end by themselves", async (t) => {
+  const servers = new Servers(t, [1]);
+  /** The running timers with the timeout of this test. @type {Set<() => void>} */
+  const timers = new Set();
+  const clock = {
+    now: () => performance.now(),
+    setTimeout: (/** @type {() => void} */ act, /** @type {number} */ time) => (time === 77_000 ? (timers.add(act), act) : setTimeout(act, time)),
+    clearTimeout: (/** @type {any} */ timer) => void (timers.delete(timer) || clearTimeout(timer)),
+  };
+  const applying = gate();
+  await servers.start(1, () => ({ firstStart: true, clock, apply: () => applying.opened }));
+  const { node } = await servers.leader();
+  const stopping = new AbortController();
+  const propose = (/** @type {{ signal?: AbortSignal }} */ options) =>
+    Promise.all(NUMBERS.map((number) => node.propose(Uint8Array.of(number), { timeout: 77_000, ...options }).then(() => "done", (error) => error.code ?? error)));
+
+  const [aborted, expired] = [propose({ signal: stopping.signal }), propose({})];
+  await nextTurn();
+  const later = propose({});
+  assert.deepEqual([timers.size, getEventListeners(stopping.signal, "abort").length], [2, 1]);
+
+  stopping.abort("aborted");
+  [...timers][0]?.();
+  applying.open();
+  const ends = await Promise.all([aborted, expired, later]);
+  assert.deepEqual(ends.map((all) => [...new Set(all)]), [["aborted"], ["unknown-outcome"], ["done"]]);
+  assert.deepEqual([timers.size, getEventListeners(stopping.signal, "abort").length], [0, 0]);
+});

@@ -3,6 +3,7 @@
 import * as generated from "./node-pkg/raftarium_node.js";
 import { wasm } from "./node-pkg/raftarium_node_inline.js";
 import { checked, timeOf, toBytes, toIds, toLimits } from "./node/arguments.js";
+import { Calls } from "./node/calls.js";
 import { clusterOf, withCluster } from "./node/cluster.js";
 import { claim, Disk, loadRecords, replaceRecords } from "./node/disk.js";
 import { checkFirstStart, confirmLoss, damaged, noticeIn, noticeOfLoss } from "./node/loss.js";
@@ -57,12 +58,7 @@ export class RaftNode {
   #turnPlanned = false;
   // Messages that wait for a write.
   #held = [];
-  // Proposals and reads without a result, by the id that the core has given them.
-  #waiting = new Map();
-  // The last applied index at the time when each pending proposal was forwarded, in this order.
-  #forwarded = new Map();
-  // Answers of the state machine that a forwarded proposal may need. The leader's reply can come after the commit.
-  #answers = new Map();
+  #calls;
   // Whether somebody has asked for `closed`, and will hear of an error.
   #isWatched = false;
   #end;
@@ -109,6 +105,7 @@ export class RaftNode {
     this.#core = core;
     this.#options = options;
     this.#disk = new Disk(options.storage, (error) => this.#stop(error));
+    this.#calls = new Calls(options.clock, (act) => this.#harmless(act));
     markOriginal(this);
     this.#setStatus(call(() => core.status()));
     this.#applied = this.#status.applied;
@@ -175,18 +172,18 @@ export class RaftNode {
   async propose(command, options) {
     const [bytes, limits] = [toBytes(command), toLimits("propose", options)];
     const id = this.#input((core, now) => core.propose(now, bytes));
-    if (id.startsWith("forward")) this.#forwarded.set(id, this.applied);
-    return this.#resultOf(id, limits, "unknown-outcome");
+    if (id.startsWith("forward")) this.#calls.forward(id, this.applied);
+    return this.#calls.add(id, limits, "unknown-outcome");
   }
 
   async read(options) {
     const limits = toLimits("read", options);
-    return this.#resultOf(this.#input((core, now) => core.read(now)), limits, "leader-lost");
+    return this.#calls.add(this.#input((core, now) => core.read(now)), limits, "leader-lost");
   }
 
   async setVoters(voters, options) {
     const [ids, limits] = [Float64Array.from(toIds(voters)), toLimits("setVoters", options)];
-    await this.#resultOf(this.#input((core, now) => core.setVoters(now, ids)), limits, "unknown-outcome");
+    await this.#calls.add(this.#input((core, now) => core.setVoters(now, ids)), limits, "unknown-outcome");
   }
 
   async close() {
@@ -210,29 +207,6 @@ export class RaftNode {
     const { term } = call(() => this.#core.status());
     const error = confirmLoss(notice, { id, cluster, firstStart, term, lastIndex: call(() => this.#core.lastIndex()) });
     if (error) this.#stop(error);
-  }
-
-  // After the timeout, the call fails with `code`.
-  async #resultOf(id, { timeout, signal }, code) {
-    const { clock } = this.#options;
-    const waiting = { id };
-    const abort = () => waiting.reject(signal.reason);
-    const expire = () => {
-      const doubt = code === "unknown-outcome" ? ", so the command may or may not take effect" : "";
-      waiting.reject(new RaftariumError({ code, message: `no result came within the timeout of ${timeout} ms${doubt}` }));
-    };
-    let timer;
-    try {
-      return await new Promise((resolve, reject) => {
-        this.#waiting.set(id, Object.assign(waiting, { resolve, reject }));
-        signal?.addEventListener("abort", abort);
-        if (timeout !== Infinity) timer = clock.setTimeout(expire, timeout);
-      });
-    } finally {
-      this.#take(waiting.id);
-      signal?.removeEventListener("abort", abort);
-      if (timer !== undefined) this.#harmless(() => clock.clearTimeout(timer));
-    }
   }
 
   // Calls a function whose failure does not stop the server.
@@ -320,24 +294,13 @@ export class RaftNode {
         if (!this.#isSnapshotQueued) this.#queue.add(this.#takeSnapshot());
         this.#isSnapshotQueued = true;
         break;
-      case "appended": {
-        const waiting = this.#take(output.id);
-        const answer = this.#answers.get(output.entry)?.answer;
-        if (waiting) this.#waiting.set(output.entry, Object.assign(waiting, { id: output.entry, answer }));
+      case "appended":
+        this.#calls.append(output.id, output.entry);
         break;
-      }
       case "settled":
-        if (output.failure) this.#settle(output);
-        else this.#queue.afterTasks(() => this.#settle(output));
+        if (output.failure) this.#calls.settle(output);
+        else this.#queue.afterTasks(() => this.#calls.settle(output));
         break;
-    }
-  }
-
-  #settle({ ids, failure }) {
-    for (const id of ids) {
-      const waiting = this.#take(id);
-      if (failure) waiting?.reject(new RaftariumError(failure));
-      else waiting?.resolve(waiting.answer);
     }
   }
 
@@ -346,24 +309,10 @@ export class RaftNode {
     this.#send({ to, bytes: noticeOfLoss({ cluster: this.#options.cluster, to, term, acknowledged: lost }) });
   }
 
-  #take(id) {
-    const waiting = this.#waiting.get(id);
-    this.#waiting.delete(id);
-    this.#forwarded.delete(id);
-    return waiting;
-  }
-
   *#apply({ commands, through }) {
-    const [oldest = Infinity] = this.#forwarded.values();
-    for (const [id, { index }] of this.#answers) {
-      if (index > oldest) break;
-      this.#answers.delete(id);
-    }
+    this.#calls.forgetOldAnswers();
     for (const { id, index, command } of commands) {
-      const answer = yield { name: "apply", result: this.#options.apply(command, index) };
-      const waiting = this.#waiting.get(id);
-      if (waiting) waiting.answer = answer;
-      else if (this.#forwarded.size > 0) this.#answers.set(id, { index, answer });
+      this.#calls.answer(id, index, yield { name: "apply", result: this.#options.apply(command, index) });
       if (!this.#core) return;
     }
     const now = timeOf(this.#options.clock);
@@ -426,8 +375,7 @@ export class RaftNode {
     else if (error && !this.#isWatched) console.error(`Raft server ${this.id} has stopped:`, error);
     if (error) this.#harmless(() => this.#options.changed?.());
     const message = "the server was closed, so the command may or may not take effect";
-    for (const { reject } of this.#waiting.values()) reject(error ?? new RaftariumError({ code: "closed", message }));
-    this.#waiting.clear();
+    this.#calls.fail(() => error ?? new RaftariumError({ code: "closed", message }));
     const end = () => (error ? this.#end.reject(error) : this.#end.resolve());
     this.#disk.close().then(() => this.#queue.idle()).then(this.#options.release).then(end, end);
   }

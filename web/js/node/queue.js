@@ -8,6 +8,7 @@ import { warn } from "../shell/warn.js";
 
 /** @typedef {{ name: string, result: any }} Call A call of the program. A warning uses its name. */
 /** @typedef {Generator<Call, void, any>} Task */
+/** @typedef {({ task: Task } | { report: () => void }) & { next: Item | undefined }} Item */
 
 /**
  * @typedef {object} Server
@@ -26,8 +27,10 @@ const SLOW = 10_000;
 const PROMISES = 50;
 
 export class Queue {
-  /** @type {({ task: Task } | { report: () => void })[]} */
-  #items = [];
+  /** The waiting items form a linked list, because `shift` copies a long array. @type {Item | undefined} */
+  #first;
+  /** @type {Item | undefined} */
+  #last;
   /** Resolves at the end of the running call. @type {Promise<void> | undefined} */
   #running;
   /** The value with which the first task continues. @type {unknown} */
@@ -35,8 +38,8 @@ export class Queue {
   #hasPromises = false;
   /** Before its first call, nobody knows whether `apply` is async. */
   #hasApplied = false;
-  /** The number of reports whose callers may not have run yet. */
-  #pauses = 0;
+  /** The number of promises after which the callers of all reports have run. */
+  #pause = 0;
   #server;
 
   /** @param {Server} server */
@@ -46,27 +49,27 @@ export class Queue {
 
   /** Adds a task that calls the state machine. @param {Task} task */
   add(task) {
-    this.#items.push({ task });
+    this.#push({ task, next: undefined });
   }
 
   /** Calls `report` after all earlier tasks. It tells callers that they can read the state. @param {() => void} report */
   afterTasks(report) {
-    this.#items.push({ report });
+    this.#push({ report, next: undefined });
   }
 
   /** Runs the first item until it ends or waits. Returns `false` if no item can run. */
   step() {
-    const [item] = this.#items;
+    const item = this.#first;
     if (!item || this.#running) return false;
 
     if ("report" in item) {
-      this.#items.shift();
+      this.#shift();
       item.report();
-      if (this.#hasPromises || !this.#hasApplied) this.#pause();
+      if (this.#hasPromises || !this.#hasApplied) this.#letCallersRead();
       return true;
     }
 
-    if (this.#pauses > 0) return false;
+    if (this.#pause > 0) return false;
     let next = item.task.next(this.#value);
     while (!next.done && typeof next.value.result?.then !== "function") {
       this.#hasApplied ||= next.value.name === "apply";
@@ -74,7 +77,7 @@ export class Queue {
     }
 
     this.#value = undefined;
-    if (next.done) this.#items.shift();
+    if (next.done) this.#shift();
     else this.#running = this.#wait(next.value).catch((error) => this.#fail(error));
     return true;
   }
@@ -84,12 +87,26 @@ export class Queue {
     await this.#running;
   }
 
-  /** Lets the callers read first. An async task may leave the state half changed while it waits. */
-  async #pause() {
-    this.#pauses += 1;
-    for (let count = 0; count < PROMISES; count += 1) await undefined;
-    this.#pauses -= 1;
-    if (this.#pauses === 0) this.#server.wake();
+  /** @param {Item} item */
+  #push(item) {
+    if (this.#last) this.#last.next = item;
+    else this.#first = item;
+    this.#last = item;
+  }
+
+  #shift() {
+    this.#first = this.#first?.next;
+    if (!this.#first) this.#last = undefined;
+  }
+
+  /** Pauses the tasks, because an async task may leave the state half changed while it waits. All reports share one pause. */
+  async #letCallersRead() {
+    const isPaused = this.#pause > 0;
+    this.#pause = PROMISES + 1;
+    if (isPaused) return;
+
+    for (; this.#pause > 0; this.#pause -= 1) await undefined;
+    this.#server.wake();
   }
 
   /** After a rejection, `#running` stays set, so no task runs again. @param {Call} call */
