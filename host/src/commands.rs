@@ -20,15 +20,16 @@ use crate::peer::{Peer, Servers};
 use crate::raft::Raft;
 use crate::raft::handle::Handle;
 use crate::storage::{CONFLICT, backup, skips};
-use crate::sys::files;
-use crate::sys::{self, system};
+use crate::sys::{self, files, system};
 
 /// Runs the command that the arguments of this process name. For `serve`, it returns the running server, and the service can begin
 /// its work. For all other commands, it returns `None`, and the program should end.
 ///
 /// The process logs to its standard error output, from the level in `RUST_LOG` on (`info`), unless it already has a `tracing`
-/// subscriber. If the server fails, for example because the disk is full, the process ends with the status 1. SIGTERM and Ctrl-C
-/// end it with a handover.
+/// subscriber. If the server fails, for example because the disk is full, the process ends with the status 1.
+///
+/// SIGTERM and Ctrl-C stop the server gracefully, and then end the process. On Unix, the program's own handlers of these signals
+/// run, too, and [`Raft::delay_stop`] gives them time for their work. [`Raft::open`] leaves all signals to the program.
 ///
 /// # Errors
 ///
@@ -202,10 +203,7 @@ fn serve(options: UntypedOptions, folder: &Path) -> Result<Handle> {
     let stopping = Arc::clone(&running);
     // A signal can arrive while the server starts.
     let stop = move || process::exit(stopping.get().map_or(0, |raft| i32::from(raft.stop().wait().is_err())));
-    // An error means that the program handles its signals itself.
-    if ignores_interrupts() || ctrlc::set_handler(stop.clone()).is_ok() {
-        on_sigterm(stop)?;
-    }
+    on_signals(stop)?;
     let raft = options.open(folder)?;
     let failing = raft.weak();
     let _ = running.set(raft.weak());
@@ -219,6 +217,7 @@ fn serve(options: UntypedOptions, folder: &Path) -> Result<Handle> {
 }
 
 /// Whether the process has inherited that it ignores SIGINT, as the background jobs of a script do. Only Linux tells.
+#[cfg(unix)]
 fn ignores_interrupts() -> bool {
     const SIGINT_BIT: u64 = 1 << 1;
     let status = sys::read_text(Path::new("/proc/self/status")).unwrap_or_default();
@@ -226,14 +225,20 @@ fn ignores_interrupts() -> bool {
     ignored.is_some_and(|signals| signals & SIGINT_BIT != 0)
 }
 
+/// Calls `stop` at SIGTERM and Ctrl-C. The handlers that the program has set before still run.
 #[cfg(unix)]
-fn on_sigterm(stop: impl Fn() + Send + 'static) -> io::Result<()> {
-    let mut signals = signal_hook::iterator::Signals::new([signal_hook::consts::SIGTERM])?;
+fn on_signals(stop: impl Fn() + Send + 'static) -> io::Result<()> {
+    use signal_hook::consts::{SIGINT, SIGTERM};
+
+    let mut signals =
+        signal_hook::iterator::Signals::new(if ignores_interrupts() { &[SIGTERM][..] } else { &[SIGTERM, SIGINT] })?;
     thread::Builder::new().spawn(move || signals.forever().for_each(|_| stop())).map(drop)
 }
 
 #[cfg(not(unix))]
-fn on_sigterm(_: impl Fn()) -> io::Result<()> {
+fn on_signals(stop: impl Fn() + Send + 'static) -> io::Result<()> {
+    // An error means that the program has its own handler from `ctrlc`.
+    let _ = ctrlc::set_handler(stop);
     Ok(())
 }
 

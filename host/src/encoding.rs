@@ -10,7 +10,8 @@
 //! We have our own encoding because the usual ones change values. CBOR, JSON and MessagePack write `Some(x)` like `x`, and so
 //! confuse `Some(None)` with `None`. Other binary encodings ask for the compact form of addresses, but `serde` reads the readable
 //! form inside tagged enums. RON can't read newtypes there. The named encoding asks for the readable form, so a type that rounds
-//! that form, such as a size of "1.2 MiB", gets CBOR or `postcard` instead.
+//! that form, such as a size of "1.2 MiB", gets CBOR instead. `postcard` has no names, so a new order of the fields would swap their
+//! values. Only a cluster that has not yet converted its old data still writes it.
 //!
 //! | file | job |
 //! |---|---|
@@ -69,6 +70,9 @@ pub(crate) struct Readable<T>(pub(crate) T);
 
 const READABLE: &str = "Readable";
 
+/// Says what a value loses if it gets CBOR in place of the named encoding.
+pub(crate) const IN_CBOR: &str = "is stored in CBOR, so a change of its types is checked only in part";
+
 /// The oldest release that must be able to read a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Oldest {
@@ -83,7 +87,7 @@ impl Oldest {
     pub(crate) const fn encodings(self) -> &'static [Encoding] {
         match self {
             Self::WithExact => &[Encoding::Postcard, Encoding::Cbor, Encoding::Exact],
-            Self::WithNames => &[Encoding::Named, Encoding::Cbor, Encoding::Postcard],
+            Self::WithNames => &[Encoding::Named, Encoding::Cbor],
         }
     }
 
@@ -167,14 +171,6 @@ impl Encoding {
             Self::Cbor => "CBOR",
             Self::Exact => "the encoding of Raftarium 0.1.3",
             Self::Named => "the named encoding",
-        }
-    }
-
-    /// Says what a value loses if it gets this encoding in place of the named encoding.
-    pub(crate) const fn loss(self) -> &'static str {
-        match self {
-            Self::Postcard => "is stored by position, so nothing checks a change of its types",
-            _ => "is stored in CBOR, so a change of its types is checked only in part",
         }
     }
 

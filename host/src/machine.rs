@@ -43,11 +43,12 @@ pub trait StateMachine: Default + Serialize + DeserializeOwned + Send + 'static 
     /// Servers are upgraded one at a time. When all voters have a version, and have read back the same state with it, the
     /// cluster switches to it, at the same index on all servers. Until then, [`At::version`] is the old one, and `apply` must behave like the old program.
     /// After the switch, there is no way back, and each server takes a snapshot. So the next version can drop the old behaviour.
+    /// Count without gaps, because a program that is more than one version above the version in force halts at a command.
     ///
     /// Values are stored with the names of their fields and variants. You can add fields with defaults, add and reorder variants
     /// and fields, and widen numbers. After any other change, the new program either keeps each stored value, or refuses it with the
     /// name of the field before the cluster switches. Data of release 0.1.3 and earlier has no names, so upgrade Raftarium first,
-    /// without changing a type. A value whose readable form is inexact is stored in a compact encoding, with fewer checks or none.
+    /// without changing a type. A value whose readable form is inexact is stored in CBOR, with fewer checks.
     const VERSION: u32 = 0;
 
     /// The most bytes of an encoded state that wait in memory, for a snapshot or a backup. For a large state, choose

@@ -14,7 +14,7 @@ use raftarium_ops::Agreement;
 
 use self::handle::Handle;
 use crate::call::Call;
-use crate::encoding::{self, Encoding, Oldest, Readers, Source};
+use crate::encoding::{self, Encoding, IN_CBOR, Oldest, Readers, Source};
 use crate::error::Error;
 use crate::limiter::Permit;
 use crate::machine::{At, StateMachine};
@@ -103,11 +103,8 @@ impl<M: StateMachine> Raft<M> {
         }
 
         let readers = if shared.version() < own { Readers::AlsoEarlier } else { Readers::Current };
-        let bytes = encoding::encode(command, Oldest::WithNames, readers).map_err(|why| {
-            refused(format!(
-                "the command can't be stored and read back: {why}. Send another value, or correct its type"
-            ))
-        })?;
+        let bytes =
+            encoding::encode(command, Oldest::WithNames, readers).map_err(|why| refused(shared.refusal(&why)))?;
         if bytes.len() > COMMAND_MAX - ENVELOPE {
             return Err(refused(format!(
                 "the command has {} bytes, but the limit is {}",
@@ -120,9 +117,8 @@ impl<M: StateMachine> Raft<M> {
         if readers == Readers::AlsoEarlier && encoding::decode::<M::Command>(&bytes, Source::OtherVersion).is_err() {
             needs = own;
         }
-        let encoding = Encoding::of(&bytes);
-        if encoding != Encoding::Named && !shared.has_warned_of_encoding.swap(true, Ordering::Relaxed) {
-            tracing::warn!("a command doesn't come back equal from the named encoding. It {}", encoding.loss());
+        if Encoding::of(&bytes) != Encoding::Named && !shared.has_warned_of_encoding.swap(true, Ordering::Relaxed) {
+            tracing::warn!("a command doesn't come back equal from the named encoding. It {IN_CBOR}");
         }
 
         let permit = self.handle.server.limiter.enter(bytes.len())?;

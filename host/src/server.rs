@@ -288,6 +288,7 @@ impl Server {
             last: node.applied_index(),
             last_entry: EntryId::ZERO,
             last_at_start: node.log().last().index,
+            activated_at: control::activation(node.log().entries(), service.version, progress.succeeded()),
             progress: Arc::clone(&progress),
             replay: Replay::new(storage.evidence(), service.version),
             halted: None,

@@ -54,12 +54,21 @@ impl Restored {
         } else {
             (Self { base: EntryId::new(base, TERM), snapshot: Some(state.to_vec()), entries, skipped }, decode(state)?)
         };
-        restored.replay(service, state, program).map_err(|why| format!("{why}. Restore it with version {program}"))?;
+        let in_force = restored.replay(state).map_err(|why| format!("{why}. Restore it with version {program}"))?;
+
+        // A program must behave like the version before it, but it may have dropped the behaviour of older ones.
+        if service.version.saturating_sub(in_force) > 1 {
+            return Err(format!(
+                "its log has commands of version {in_force}, which this program may apply differently. Restore it with version \
+                 {in_force} or {}",
+                in_force + 1
+            ));
+        }
         Ok(restored)
     }
 
-    /// Applies the entries, as each server will. The version `program` has applied them before.
-    fn replay(&self, service: Service, mut state: Box<dyn AnyState>, program: u32) -> Result<(), String> {
+    /// Applies the entries, as each server will. Returns the version that is then in force.
+    fn replay(&self, mut state: Box<dyn AnyState>) -> Result<u32, String> {
         for entry in &self.entries {
             let index = entry.id.index;
             let skip = self.skipped.get(&index).copied();
@@ -73,14 +82,6 @@ impl Restored {
                 Step::MissedSwitch(version) => return Err(format!("its log begins before version {version}")),
             }
         }
-
-        // A program must behave like the version before it, but it may have dropped the behaviour of older ones.
-        if service.version > program.max(state.version().saturating_add(1)) {
-            return Err(format!(
-                "its log has commands of version {}, which this program may apply differently",
-                state.version()
-            ));
-        }
-        Ok(())
+        Ok(state.version())
     }
 }

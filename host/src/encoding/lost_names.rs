@@ -10,7 +10,8 @@
 //!
 //! A hand-written `Serialize` can pass a value as a plain `str`, too. So a text that has disappeared gets a *probe*: the value is read
 //! again with a number in the place of that text. `serde` takes the number for an unknown name, so a lost name gives the same value
-//! again. A type that holds the text fails, or gives another value.
+//! again. A type that holds the text fails, or gives another value. Each probe reads the whole value, but their number has no
+//! limit, because a name without a probe could be lost unnoticed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
@@ -23,10 +24,6 @@ use super::place::Place;
 use super::reader::Reader;
 use super::tokens::{Lexer, NameSet, Span, Splitter, Token};
 use super::writer::{Dialect, Part, Treatment, Writable, Writer};
-
-/// The most texts in one value that get a probe, each of which reads the whole value. A type loses few names, but it can have any
-/// number of keys in another form. Further texts count as kept.
-const PROBES_MAX: usize = 16;
 
 /// Reads bytes with the type and the matching of the checked value, and writes the result. `None` if the type can't read them.
 pub(super) type Rewrite<'a> = &'a dyn Fn(&[u8]) -> Option<Vec<u8>>;
@@ -62,15 +59,15 @@ pub(super) fn check(
     }
     missing.sort_unstable_by_key(|(token, ..)| *token);
 
-    let mut probes = Probes { stored, value, rewrite, left: PROBES_MAX };
+    let probes = Probes { stored, value, rewrite };
     for (token, form, is_written) in missing {
         let is_lost = match form {
             Form::Name => true,
             // One variant can lose a field that another variant keeps, so a probe of its first use would prove nothing.
-            Form::Key(key) => is_written || reader.has_ignored_anywhere(key.of(stored)) || probes.is_unknown(key),
+            Form::Key(key) => is_written || reader.has_ignored_anywhere(key.of(stored)) || probes.is_same_without(key),
             // An enum needs the key of its tag. That tells a tag from a text that a type writes but never reads.
             Form::Tag { key, text } => {
-                !is_written && probes.is_unknown(text) && key.is_none_or(|key| !probes.is_same_without(key))
+                !is_written && probes.is_same_without(text) && key.is_none_or(|key| !probes.is_same_without(key))
             }
         };
         if is_lost {
@@ -84,17 +81,10 @@ struct Probes<'a> {
     stored: &'a [u8],
     value: &'a dyn Writable,
     rewrite: Rewrite<'a>,
-    left: usize,
 }
 
 impl Probes<'_> {
     /// Whether the type takes this stored text for an unknown name.
-    fn is_unknown(&mut self, text: Span) -> bool {
-        let Some(left) = self.left.checked_sub(1) else { return false };
-        self.left = left;
-        self.is_same_without(text)
-    }
-
     fn is_same_without(&self, text: Span) -> bool {
         let is_same = |written: Vec<u8>| distance(&written, self.value) == Ok(0);
 

@@ -241,7 +241,7 @@ fn chosen<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: T, oldest:
 }
 
 #[test]
-fn a_value_that_the_named_encoding_would_change_gets_a_compact_encoding() {
+fn a_value_that_the_named_encoding_would_change_gets_cbor_or_is_refused() {
     #[derive(Debug, PartialEq, Serialize, Deserialize)]
     struct Blob(#[serde(serialize_with = "as_bytes")] Vec<u8>);
     fn as_bytes<S: serde::Serializer>(bytes: &[u8], serializer: S) -> Result<S::Ok, S::Error> {
@@ -252,7 +252,7 @@ fn a_value_that_the_named_encoding_would_change_gets_a_compact_encoding() {
     assert_eq!(chosen((ByteSize::mib(1), scoped), Oldest::WithNames), Some(Encoding::Named));
     assert_eq!(chosen(size, Oldest::WithNames), Some(Encoding::Cbor));
     assert_eq!(chosen(Blob(vec![1, 2]), Oldest::WithNames), Some(Encoding::Cbor));
-    assert_eq!(chosen((size, Some(None::<u8>)), Oldest::WithNames), Some(Encoding::Postcard));
+    assert_eq!(chosen((size, Some(None::<u8>)), Oldest::WithNames), None, "`postcard` would keep it, but has no names");
     assert_eq!(chosen((size, scoped), Oldest::WithNames), None, "the compact form of an address has no scope");
 }
 
@@ -583,6 +583,8 @@ fn a_hand_written_type_may_pass_a_value_in_another_form_as_a_plain_str() {
     for read in replayed_everywhere(&keys("13+01")) {
         assert_eq!(read, Ok(keys("12Z")));
     }
+    let behind_the_keys = (keys("13+01"), Flat { id: 1, rest: Mail { mail: Some("a".into()) } });
+    assert!(replayed::<(Keys, Flat<Email>)>(&behind_the_keys).is_err_and(|why| why.contains("mail")));
     for read in replayed_everywhere(&Fields::<false> { at: in_berlin() }) {
         assert_eq!(read, Ok(Fields::<false> { at: Hour("12Z".into()) }));
     }

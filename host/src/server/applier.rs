@@ -22,7 +22,7 @@ use crate::error::{Error, catch_panic};
 use crate::net::request::Reply;
 use crate::phrases::{CANNOT_SKIP, OWN_VERSION, REBUILD, SKIP};
 use crate::state::any::AnyState;
-use crate::state::{Applied, Skip, Step};
+use crate::state::{Applied, Skip, Step, control};
 use crate::storage::background::Background;
 use crate::storage::disk::Report;
 use crate::storage::progress::Progress;
@@ -75,6 +75,8 @@ pub(super) struct Applier {
     pub(super) last_entry: EntryId,
     /// The last entry in the log at the start. An earlier process may have ended in one of these entries.
     pub(super) last_at_start: LogIndex,
+    /// The entry in the log at the start with which this server had activated the version of this program, or zero.
+    pub(super) activated_at: LogIndex,
     pub(super) progress: Arc<Progress>,
     pub(super) replay: Replay,
     /// The failure of the server, as of the current job.
@@ -203,6 +205,9 @@ impl Applier {
         for entry in &entries {
             let (index, time) = (entry.id.index, self.state.time());
             let skip = skips.next_if(|(skipped, _)| *skipped == index).map(|(_, skip)| skip);
+            if self.shared.skips_a_version() && skip.is_none() {
+                self.halt_at_command(entry);
+            }
             let step = match self.halted {
                 Some(_) => None,
                 None => match self.step(entry, skip) {
@@ -265,6 +270,19 @@ impl Applier {
         })
     }
 
+    /// Halts if this entry has a command of a version whose behaviour this program may have dropped.
+    fn halt_at_command(&mut self, entry: &Entry) {
+        let (index, own, in_force) = (entry.id.index, self.service.version, self.state.version());
+        if self.halted.is_none() && index > self.activated_at && control::has_command(entry) {
+            let next = in_force + 1;
+            self.halt(Halt::Unreadable(format!(
+                "{OWN_VERSION} {own}, and may apply the command in entry {index} differently, which belongs to version \
+                 {in_force}. {}. If you have left the gap on purpose, give this program the `VERSION` {next}",
+                catch_up_with(next)
+            )));
+        }
+    }
+
     /// Returns the remedy for a failure at this entry.
     fn remedy(&self, index: LogIndex) -> String {
         if index <= self.progress.succeeded() {
@@ -290,14 +308,11 @@ impl Applier {
                 self.shared.note_switch(index);
                 return Some(Ok(Applied::Done));
             }
-            Step::MissedSwitch(version) => {
-                format!(
-                    "this server has no snapshot since the switch to version {version} at entry {index}, and version {own} may \
-                     apply the earlier commands differently. Start version {version} again, and wait until `status` shows no \
-                     problem of this server. If that version can't read its state back, remove the value with a command, or correct \
-                     its type without raising the version. If the leader has no problem, you can run {REBUILD} instead"
-                )
-            }
+            Step::MissedSwitch(version) => format!(
+                "this server has no snapshot since the switch to version {version} at entry {index}, and version {own} may read \
+                 the earlier data differently. {}",
+                catch_up_with(version)
+            ),
             Step::TooNew(version) => {
                 format!(
                     "entry {index} needs version {version} of the service, and {OWN_VERSION} {own}. Start a newer one"
@@ -366,6 +381,14 @@ enum Occasion {
     Period,
     /// `compare` waits for it.
     Mark,
+}
+
+/// Returns the remedy for a server whose data still needs an earlier `version` of the program.
+fn catch_up_with(version: u32) -> String {
+    format!(
+        "Install version {version} first, and follow `status` until it shows no problem. If the leader already runs this program \
+         without a problem, you can run {REBUILD} instead"
+    )
 }
 
 fn disk_failure(error: std::io::Error) -> Box<Input> {

@@ -15,6 +15,11 @@ use std::fmt;
 use raftarium_core::{LogIndex, NodeId};
 
 use super::Server;
+use crate::phrases::{REBUILD, SKIP};
+
+/// The causes for which one program gets different states from the same commands.
+pub(super) const NOT_DETERMINISTIC: &str = "`apply` is not deterministic, or a type doesn't store all of its state, such as `Slab` or a \
+                                            field with `#[serde(skip)]`";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Condition {
@@ -28,7 +33,6 @@ pub(crate) enum Condition {
     /// It waits for a snapshot of the leader. Without a halt, it can still go back to its own state.
     Rebuilding(Option<Halt>),
 }
-use crate::phrases::{REBUILD, SKIP};
 
 /// The reason for a halt.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -132,7 +136,7 @@ impl fmt::Display for Halt {
                 f,
                 "its data differs from that of the majority after entry {entry}. Copy its folder. Check that the other servers \
                  have the same time zone, and no changed program with the same `VERSION`, whose data could be wrong. Then run \
-                 {REBUILD}"
+                 {REBUILD}. If the difference comes back, {NOT_DETERMINISTIC}"
             ),
             Self::Damaged(damage) => write!(f, "it waits for a snapshot of the leader. {damage}"),
             Self::Unreadable(why) => f.write_str(why),

@@ -193,16 +193,8 @@ impl Server {
         // Only an entry gives the cluster a time, so a cluster without a time has no data to convert.
         let has_earlier_encoding = !self.shared.uses_names() && self.shared.time() > Instant::ZERO;
 
-        let (in_force, is_upgrading) = (self.shared.version(), self.shared.condition() == Condition::Upgrading);
-        let text = if is_upgrading && self.service.version > in_force.saturating_add(1) {
-            format!(
-                "this program has version {}, but version {in_force} is still in force. If you have skipped a version, and this \
-                 program lacks the behaviour of version {in_force}, it computes wrong results: go back, and install the versions \
-                 in their order. {}",
-                self.service.version,
-                self.switch_obstacle()
-            )
-        } else if is_upgrading {
+        let in_force = self.shared.version();
+        let text = if self.shared.condition() == Condition::Upgrading {
             format!(
                 "this program has version {}, but version {in_force} is still in force, and its program can still return. {}",
                 self.service.version,
@@ -211,7 +203,7 @@ impl Server {
         } else if has_earlier_encoding {
             format!(
                 "the data still has the encoding of Raftarium 0.1.3 or earlier, which doesn't protect it from changed types. \
-                 Change no type before this problem has ended. {}",
+                 Change no field or variant before this problem has ended. {}",
                 self.switch_obstacle()
             )
         } else if self.lacks_switch_snapshot() {
@@ -228,10 +220,8 @@ impl Server {
     /// Says what the switch waits for, as far as this server knows.
     fn switch_obstacle(&self) -> String {
         if let Some(why) = &self.shared.own_check.locked().failure {
-            return format!(
-                "The switch waits, because {}. Remove this value with a command, or install a program that corrects its type",
-                unreadable(why)
-            );
+            let (why, correction) = (unreadable(why), self.shared.correction());
+            return format!("The switch waits, because {why}. Remove this value with a command. {correction}");
         }
 
         match (self.switch.obstacle, self.node.leader()) {

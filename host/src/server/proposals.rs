@@ -64,7 +64,16 @@ impl Server {
 
     /// Returns a command in the encoding that is in force, if this leader can read it.
     fn for_log(&mut self, command: Bytes, from: Origin) -> Result<Bytes, Reply> {
-        let (encoding, appends_names) = (Encoding::of(&command), self.appends_names());
+        let source = match from {
+            Origin::Here(_) => Source::SameVersion,
+            Origin::There((sender, _)) => self.shared.source(self.links.about(sender, FRESH)),
+        };
+        if self.shared.skips_a_version() && source == Source::SameVersion {
+            // The sender would halt at its own command, for example after the restore of an old backup.
+            return Err(Reply::Again(format!("the cluster has not activated version {} yet", self.service.version)));
+        }
+
+        let appends_names = self.appends_names();
         if !appends_names && (self.shared.failure().is_some() || self.audit.is_replacing()) {
             // The switch may be in a snapshot that the state machine hasn't read.
             return Err(Reply::Again("the leader doesn't know yet which encoding is in force".into()));
@@ -73,12 +82,9 @@ impl Server {
             return Ok(command);
         }
 
-        let source = match from {
-            Origin::Here(_) => Source::SameVersion,
-            Origin::There((sender, _)) => self.shared.source(self.links.about(sender, FRESH)),
-        };
         let value = (self.service.decode_command)(&command, source)
             .map_err(|why| Reply::Refused(self.cannot_read(&why, source)))?;
+        let encoding = Encoding::of(&command);
         if !appends_names {
             // The release that has written the data can return until the switch.
             if Oldest::WithExact.encodings().contains(&encoding) {
@@ -89,12 +95,9 @@ impl Server {
             });
         }
 
-        // A sender that has missed the switch still writes by position, although the value may fit into a safer encoding.
-        let has_better_encoding = || value.encode(Oldest::WithNames).is_ok_and(|best| Encoding::of(&best) != encoding);
-        if encoding == Encoding::Postcard && has_better_encoding() {
-            return Err(Reply::Again(
-                "the cluster has switched to an encoding that this server doesn't use yet".into(),
-            ));
+        // A server with release 0.1.7 still sends a value by position if no other encoding keeps it.
+        if encoding == Encoding::Postcard {
+            return Err(Reply::Refused(self.shared.refusal("it fits only into `postcard`, which stores no names")));
         }
         Ok(command)
     }

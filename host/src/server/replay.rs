@@ -9,7 +9,7 @@ use std::sync::Arc;
 use raftarium_core::LogIndex;
 
 use super::applier::{Applier, Job};
-use super::condition::Halt;
+use super::condition::{Halt, NOT_DETERMINISTIC};
 use crate::error::catch_panic;
 use crate::phrases::REBUILD;
 use crate::state::Skip;
@@ -62,7 +62,8 @@ impl Applier {
 
         let Some(expected) = replay.expected.take_if(|expected| expected.entry.index == entry.index) else { return };
         let digest = catch_panic(|| self.state.digest()).flatten();
-        if digest.is_ok_and(|digest| digest.content != expected.hash) {
+        // The right state has a hash, so a state without one is another state.
+        if !digest.is_ok_and(|digest| digest.content == expected.hash) {
             self.halt(Halt::Unreadable(contradiction(entry.index)));
         }
     }
@@ -84,10 +85,10 @@ impl Applier {
 
 fn contradiction(index: LogIndex) -> String {
     format!(
-        "its replay of the log gives other data after entry {index} than it had before, so answered values would change. Either \
-         the program has changed without a new `VERSION`, or `apply` is not deterministic. Start the previous program on each \
-         halted server, wait until it is ready, and stop it gracefully before you change it. If that program is gone or halts, \
-         too, copy the folders, and run {REBUILD} on each halted server. If all servers have halted, first accept the replayed \
-         data of one server: stop it, delete the file `{HASH}` in its folder, and start it again"
+        "its replay of the log gives other data after entry {index} than it had before, so answered values would change. The \
+         program has changed without a new `VERSION`, or {NOT_DETERMINISTIC}. Start the previous program on each halted server. \
+         Before you change it, run `snapshot FOLDER`, and follow its advice if it fails. If that program is gone or halts, too, \
+         copy the folders, and run {REBUILD} on each halted server. If all servers have halted, first accept the replayed data of \
+         one server: stop it, delete the file `{HASH}` in its folder, and start it again"
     )
 }

@@ -7,7 +7,7 @@ use raftarium_core::LogIndex;
 
 use super::Input;
 use super::applier::Applier;
-use crate::encoding::{Encoding, Oldest};
+use crate::encoding::{Encoding, IN_CBOR, Oldest};
 use crate::error::catch_panic;
 use crate::state::frozen::Detail;
 use crate::state::spool::Spool;
@@ -74,7 +74,7 @@ impl Applier {
         self.background.run(move || match catch_panic(|| finish?()).flatten() {
             Ok(state) => {
                 if saving.oldest == Oldest::WithNames && encoding != Encoding::Named {
-                    tracing::warn!("the state {}. In the named encoding, {}", encoding.loss(), saving.failures[0]);
+                    tracing::warn!("the state {IN_CBOR}. In the named encoding, {}", saving.failures[0]);
                 }
                 (saving.saver)(Ok((last, state)));
             }

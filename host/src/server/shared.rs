@@ -17,6 +17,9 @@ use crate::net::release::Release;
 use crate::state::any::AnyState;
 use crate::sys::Locked;
 
+/// The stored values must keep their forms, because the corrected type still has to read them.
+pub(super) const CORRECT_THE_TYPE: &str = "Or correct how its type is serialized, so that this value comes back equal, and all other values are stored as before";
+
 #[derive(Debug, Default)]
 pub(crate) struct Shared {
     condition: Mutex<Condition>,
@@ -120,6 +123,24 @@ impl Shared {
     /// Returns the version that is in force.
     pub(crate) fn version(&self) -> u32 {
         self.version.load(Ordering::SeqCst)
+    }
+
+    /// Whether this program is more than one version above the version in force, whose behaviour it may have dropped.
+    pub(super) fn skips_a_version(&self) -> bool {
+        self.program.saturating_sub(self.version()) > 1
+    }
+
+    /// Returns the refusal of a command that fits into no encoding.
+    pub(crate) fn refusal(&self, why: &str) -> String {
+        format!("the command can't be stored and read back: {why}. Send another value. {}", self.correction())
+    }
+
+    /// Says how to correct a type whose value fits into no encoding.
+    ///
+    /// A corrected type gives the state another hash, so it needs a version that is not yet in force.
+    pub(super) fn correction(&self) -> String {
+        let version = if self.version() < self.program { "Keep the new `VERSION`" } else { "Raise `VERSION`" };
+        format!("{CORRECT_THE_TYPE}. {version}, and change nothing else")
     }
 
     /// Returns how to read a value from another server. Without facts about that server, it counts as having the version in force.

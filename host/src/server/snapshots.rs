@@ -7,12 +7,14 @@ use raftarium_core::{DurableState, EntryId, Instant, LogIndex, Membership, Paylo
 use super::applier::Job;
 use super::condition::Condition;
 use super::saving::Saving;
+use super::shared::CORRECT_THE_TYPE;
 use super::{Input, Server};
 use crate::call::Answer;
 use crate::error::{Error, Result};
 use crate::state::control::Control;
 use crate::state::frozen::unreadable;
 use crate::state::spool::Spool;
+use crate::storage::HASH;
 use crate::storage::backup::{Backup, Tail};
 use crate::storage::disk::Task;
 use crate::sys::File;
@@ -244,8 +246,17 @@ impl Server {
             Err(_) if self.shared.failure().is_some() => return,
             Err(why) => {
                 self.snapshots.not_before = self.clock.now() + PAUSE;
+                // Without the snapshot of the last switch, a higher version would halt.
+                let correction = if self.lacks_switch_snapshot() {
+                    format!(
+                        "{CORRECT_THE_TYPE}. Keep `VERSION`, stop all servers, delete the file `{HASH}` in each folder, and start \
+                         the corrected program"
+                    )
+                } else {
+                    self.shared.correction()
+                };
                 let failure = self.snapshots.failure.insert(format!(
-                    "{}. The log and each backup still have all commands. Remove this value with a command, or correct its type",
+                    "{}. The log and each backup still have all commands. Remove this value with a command. {correction}",
                     unreadable(&why)
                 ));
                 return tracing::error!("{}: the log keeps growing, because {failure}", self.node.id());

@@ -35,6 +35,22 @@ pub(crate) fn envelope(entry: &Entry) -> Option<Envelope> {
     if let Payload::Command(bytes) = &entry.payload { Envelope::decode(bytes.clone()).ok() } else { None }
 }
 
+/// Whether an entry has a command for the state machine.
+pub(crate) fn has_command(entry: &Entry) -> bool {
+    matches!(envelope(entry), Some(Envelope { request: Request::Command { session, .. }, .. }) if session != SESSION)
+}
+
+/// Returns the entry with which a server has activated `version`, or zero. The server has applied the entries up to `applied`.
+///
+/// Earlier releases allowed gaps between versions, and the first of them kept the commands of all versions in the log. The
+/// program that has passed this entry may therefore repeat the commands before it.
+pub(crate) fn activation(entries: &[Entry], version: u32, applied: LogIndex) -> LogIndex {
+    let activates = |entry: &&Entry| {
+        Control::Version(version).is_in(entry) || entry.id.index <= applied && Control::Switch(version).is_in(entry)
+    };
+    entries.iter().find(activates).map_or(LogIndex::ZERO, |entry| entry.id.index)
+}
+
 impl Control {
     pub(crate) fn request(self) -> Request {
         if self == Self::Mark {
@@ -58,5 +74,29 @@ impl Control {
             }
             _ => None,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_core::{EntryId, Term};
+
+    use super::*;
+
+    #[test]
+    fn only_a_switch_that_this_server_has_passed_lets_a_program_repeat_older_commands() {
+        let log = |controls: [Control; 3]| {
+            Vec::from_iter((1..).zip(controls).map(|(index, control)| Entry {
+                id: EntryId::new(LogIndex(index), Term(1)),
+                payload: Payload::Command(Envelope::from(control.request()).encode().into()),
+            }))
+        };
+        let with_gap = log([Control::Switch(0), Control::Mark, Control::Switch(10)]);
+        let unconverted = log([Control::Version(1), Control::Version(2), Control::Mark]);
+
+        assert_eq!(activation(&with_gap, 10, LogIndex(3)), LogIndex(3));
+        assert_eq!(activation(&with_gap, 10, LogIndex(2)), LogIndex::ZERO, "this server has halted before it");
+        assert_eq!(activation(&with_gap, 11, LogIndex(3)), LogIndex::ZERO);
+        assert_eq!(activation(&unconverted, 2, LogIndex::ZERO), LogIndex(2));
     }
 }

@@ -337,12 +337,10 @@ mod tests {
     }
 
     #[test]
-    fn a_state_in_a_compact_encoding_remembers_the_switch() {
-        for encoding in [Encoding::Postcard, Encoding::Cbor] {
-            for uses_names in [false, true] {
-                let bytes = State { uses_names, ..State::with(Lean(7_u8)) }.encode(encoding).expect("a number");
-                assert_eq!(State::<Lean<u8>>::decode(&bytes).map(|state| state.uses_names), Ok(uses_names));
-            }
+    fn a_state_in_cbor_remembers_the_switch() {
+        for uses_names in [false, true] {
+            let bytes = State { uses_names, ..State::with(Lean(7_u8)) }.encode(Encoding::Cbor).expect("a number");
+            assert_eq!(State::<Lean<u8>>::decode(&bytes).map(|state| state.uses_names), Ok(uses_names));
         }
     }
 }

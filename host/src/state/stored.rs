@@ -41,7 +41,7 @@ enum Layout {
     Cbor,
     Exact,
     Named,
-    /// Release 0.1.4 refuses the last two layouts. It would otherwise convert the state, and change a value.
+    /// Only the releases 0.1.5 to 0.1.7 write this layout.
     PostcardAfterSwitch,
     CborAfterSwitch,
 }
@@ -87,7 +87,6 @@ impl<M: StateMachine> State<M> {
     /// Appends the state, without reading it back. Returns the number of bytes before the state machine.
     pub(super) fn write(&self, encoding: Encoding, sink: &mut dyn Write) -> Result<usize, String> {
         let layout = match encoding {
-            Encoding::Postcard if self.uses_names => Layout::PostcardAfterSwitch,
             Encoding::Cbor if self.uses_names => Layout::CborAfterSwitch,
             Encoding::Postcard => Layout::Postcard,
             Encoding::Cbor => Layout::Cbor,

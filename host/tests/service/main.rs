@@ -2,6 +2,7 @@
 
 mod backups;
 mod conflicts;
+mod corrections;
 mod halted;
 #[path = "../limits.rs"]
 mod limits;

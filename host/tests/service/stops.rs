@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::{Duration, UNIX_EPOCH};
 
 use raftarium::{Agreement, At, Error, Raft, StateMachine};
 use raftarium_kit::{Folder, LIMIT, copy, until, until_ok, wait_for};
@@ -147,6 +148,75 @@ fn without_the_previous_program_one_server_accepts_its_replay_and_the_others_reb
     servers.iter().zip(&folders).for_each(|(server, folder)| crash(server, folder));
     let servers = open_all::<Counter<1>>(&folders);
     assert_sums(&servers, 200);
+    stop_all(&servers);
+}
+
+#[test]
+fn a_replay_whose_state_has_no_hash_halts() {
+    /// `serde` can't write a time before 1970.
+    #[derive(Default, Serialize, Deserialize)]
+    #[expect(clippy::disallowed_types, reason = "the time comes from the command")]
+    struct Due<const IS_EARLY: bool>(Option<std::time::SystemTime>);
+    impl<const IS_EARLY: bool> StateMachine for Due<IS_EARLY> {
+        type Command = Duration;
+        type Answer = ();
+
+        fn apply(&mut self, time: Duration, _: At) {
+            self.0 = Some(if IS_EARLY { UNIX_EPOCH - time } else { UNIX_EPOCH + time });
+        }
+    }
+
+    let folder = Folder::new("replay");
+    let folders = create(&folder, 1);
+    let servers = open_all::<Due<false>>(&folders);
+    servers[0].apply(Duration::from_secs(100)).wait().expect("an answer");
+
+    let changed = open::<Due<true>>(&killed(&servers, &folders)[0]);
+    let refusal = changed.read(|due, _| due.0).wait().expect_err("it would read another time").to_string();
+    assert!(refusal.contains("its replay of the log gives other data"), "{refusal}");
+    stop_all(&[changed]);
+}
+
+#[test]
+fn both_halts_for_other_data_name_the_types_that_do_not_store_all_of_their_state() {
+    /// Like a `Slab`, it gives out other keys after it was read from a snapshot.
+    #[derive(Default, Serialize, Deserialize)]
+    struct Keys {
+        given: Vec<u8>,
+        #[serde(skip)]
+        next: u8,
+    }
+    impl StateMachine for Keys {
+        type Command = ();
+        type Answer = ();
+
+        fn apply(&mut self, (): (), _: At) {
+            self.next += 1;
+            self.given.push(self.next);
+        }
+    }
+    let assert_halts = |server: &Raft<Keys>, halt: &str| {
+        let why = until("the server halts", || server.status().wait().expect("it runs").halted);
+        assert!(why.contains(halt) && why.contains("doesn't store all of its state"), "{why}");
+    };
+
+    let folder = Folder::new("keys");
+    let folders = create(&folder, 3);
+    let mut servers = open_all::<Keys>(&folders);
+    servers[2].apply(()).wait().expect("an answer");
+    servers[2].read(|_, _| ()).wait().expect("S3 has applied the command");
+    servers[2].snapshot().wait().expect("a snapshot");
+    servers[2].apply(()).wait().expect("an answer");
+    let killed = killed(&servers, &folders);
+
+    servers = open_all(&killed);
+    assert_halts(&servers[2], "its replay of the log gives other data");
+    stop_all(&servers[2..]);
+    fs::remove_file(killed[2].join("hash")).expect("the halt names it");
+    servers[2] = open(&killed[2]);
+    until_ok("S3 has caught up", || servers[2].read(|_, _| ()).wait());
+    servers[0].compare().wait().expect("all run");
+    assert_halts(&servers[2], "its data differs");
     stop_all(&servers);
 }
 

@@ -478,7 +478,7 @@ fn a_state_whose_values_need_different_encodings_is_refused_with_the_field() {
         server.apply(Command::Keep(value)).wait().expect("each value fits into an encoding");
     }
     let refusal = server.snapshot().wait().expect_err("no encoding has both values").to_string();
-    for words in ["[…]::Size` comes back changed", "With CBOR instead", "With `postcard` instead"] {
+    for words in ["[…]::Size` comes back changed", "With CBOR instead"] {
         assert!(refusal.contains(words), "{refusal}");
     }
     server.stop().wait().expect("it stops");

@@ -87,13 +87,13 @@ fn pair(folder: &Folder) -> [Raft<Till<0>>; 2] {
 }
 
 /// Ends all servers without a snapshot, and starts them with another version.
-fn restart<const FROM: u32, const TO: u32>(folder: &Folder, servers: [Raft<Till<FROM>>; 2]) -> [Raft<Till<TO>>; 2] {
+fn restart<M: StateMachine, N: StateMachine>(folder: &Folder, servers: [Raft<M>; 2]) -> [Raft<N>; 2] {
     servers.iter().for_each(|server| crash(server, &folder.join(server.id().to_string())));
-    ["1", "2"].map(|name| open(&folder.join(name)))
+    ["1", "2"].map(|name| Raft::options().call_timeout(LIMIT).open(folder.join(name)).expect("it starts"))
 }
 
 /// Waits until `status` on one of the servers has these words in a problem `upgrade`.
-fn wait_for_obstacle<const VERSION: u32>(servers: &[Raft<Till<VERSION>>], words: &str) {
+fn wait_for_obstacle<M: StateMachine>(servers: &[Raft<M>], words: &str) {
     until(&format!("`status` says that {words}"), || {
         let statuses = Vec::from_iter(servers.iter().map(|server| server.status().wait().expect("it runs")));
         assert!(statuses.iter().all(|status| status.version == 0), "the cluster has switched");
@@ -108,25 +108,38 @@ fn the_switch_waits_until_the_state_can_be_read_back() {
     let old = pair(&folder);
     old[0].apply(Command::Jam).wait().expect("an answer");
 
-    let new = restart::<0, 1>(&folder, old);
+    let new = restart::<_, Till<1>>(&folder, old);
     wait_for_obstacle(&new, "`.is_jammed`");
 
     new[0].apply(Command::Unjam).wait().expect("an answer");
     wait_for("the cluster switches", || new[0].status().wait().expect("it runs").version == 1);
 }
 
-/// Version 2 stands for a program that has forgotten its `if at.version`.
 #[test]
 fn voters_with_different_states_do_not_switch_and_the_old_program_can_return() {
+    /// A version 1 that has forgotten its `if at.version`.
+    #[derive(Default, Serialize, Deserialize)]
+    struct Forgetful(Till<2>);
+    impl StateMachine for Forgetful {
+        type Command = Command;
+        type Answer = ();
+
+        const VERSION: u32 = 1;
+
+        fn apply(&mut self, command: Command, at: At) {
+            self.0.apply(command, at);
+        }
+    }
+
     let folder = Folder::new("switch");
     let old = pair(&folder);
     old[0].apply(Command::Sell).wait().expect("an answer");
     old[0].snapshot().wait().expect("a snapshot");
 
-    let new = restart::<0, 2>(&folder, old);
+    let new = restart::<_, Forgetful>(&folder, old);
     wait_for_obstacle(&new, "S1 and S2 have different data");
 
-    assert_eq!(restart::<2, 0>(&folder, new).each_ref().map(sum), [10, 10]);
+    assert_eq!(restart::<_, Till<0>>(&folder, new).each_ref().map(sum), [10, 10]);
 }
 
 #[test]
@@ -158,7 +171,7 @@ fn a_server_without_a_snapshot_since_the_switch_halts_with_the_next_version() {
 
     let late = open::<2>(&folder.join("1"));
     let refusal = late.read(|till, _| till.sum).wait().expect_err("it would have 36").to_string();
-    assert!(refusal.contains("no snapshot since the switch to version 1"), "{refusal}");
+    assert!(refusal.contains("Install version 1 first"), "{refusal}");
     late.stop().wait().expect("it stops");
     assert_eq!(sum(&open::<1>(&folder.join("1"))), 30);
 
@@ -182,16 +195,69 @@ fn a_rebuild_is_refused_while_the_leader_can_take_no_snapshot() {
 }
 
 #[test]
-fn a_program_that_skips_a_version_says_so() {
-    let folder = Folder::new("switch");
-    let lines = [1, 2].map(|id| line(&folder, id)).join("\n");
-    ["1", "2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
-    let (old, new) = (open::<0>(&folder.join("1")), open::<2>(&folder.join("2")));
-    old.hand_over(Some(1)).wait().expect("both run");
-    old.apply(Command::Sell).wait().expect("an answer");
+fn a_program_that_skips_a_version_halts_at_a_command_until_the_next_version_has_run() {
+    let folder = Folder::new("gap");
+    let old = pair(&folder);
+    old[0].apply(Command::Sell).wait().expect("an answer");
+    assert_eq!(old.each_ref().map(sum), [10, 10]);
 
-    let problems = new.status().wait().expect("it runs").problems;
-    assert!(problems.iter().any(|problem| problem.text.contains("skipped a version")), "{problems:?}");
+    let skipping = restart::<_, Till<2>>(&folder, old);
+    for server in &skipping {
+        let refusal = server.read(|till, _| till.sum).wait().expect_err("it would have 12").to_string();
+        assert!(refusal.contains("Install version 1 first") && refusal.contains("the `VERSION` 1"), "{refusal}");
+    }
+
+    let next = restart::<_, Till<1>>(&folder, skipping);
+    for server in &next {
+        wait_for("`status` shows no problem", || {
+            server.status().wait().is_ok_and(|status| status.version == 1 && status.problems.is_empty())
+        });
+    }
+    assert_eq!(restart::<_, Till<2>>(&folder, next).each_ref().map(sum), [10, 10]);
+}
+
+#[test]
+fn a_server_that_skips_a_version_halts_alone_even_if_it_leads() {
+    for leader in [1, 2] {
+        let folder = Folder::new("gap");
+        let lines = [1, 2].map(|id| line(&folder, id)).join("\n");
+        ["1", "2"].iter().for_each(|name| raftarium::create(folder.join(name), &lines).expect("a new server"));
+        let (old, new) = (open::<0>(&folder.join("1")), open::<2>(&folder.join("2")));
+        old.hand_over(Some(1)).wait().expect("both run");
+        old.open_session().wait().expect("the cluster begins with version 0");
+        old.hand_over(Some(leader)).wait().expect("both run");
+
+        old.apply(Command::Sell).wait().expect("an answer");
+        let halt = until("the new program halts", || new.status().wait().expect("it runs").halted);
+        assert!(halt.contains("Install version 1 first"), "{halt}");
+        assert_eq!(sum(&old), 10);
+    }
+}
+
+#[test]
+fn a_later_version_restores_an_old_state_and_its_commands_wait_for_the_activation() {
+    let folder = Folder::new("gap");
+    let old = pair(&folder);
+    old[0].apply(Command::Sell).wait().expect("an answer");
+    let backup = old[0].backup().wait().expect("a backup");
+
+    raftarium::restore::<Till<3>>(folder.join("3"), &line(&folder, 3), &backup).expect("`migrate` reads it");
+    let restored = open::<3>(&folder.join("3"));
+    restored.apply(Command::Sell).wait().expect("an answer");
+    assert_eq!(restored.read(|till, at| (till.sum, at.version)).wait(), Ok((22, 3)));
+}
+
+#[test]
+fn a_new_cluster_begins_with_any_version_and_replays_its_commands() {
+    let folder = Folder::new("gap");
+    let lines = [1, 2, 3].map(|id| line(&folder, id)).join("\n");
+    let servers = ["1", "2"].map(|name| {
+        raftarium::create(folder.join(name), &lines).expect("a new server");
+        open::<7>(&folder.join(name))
+    });
+    servers[0].apply(Command::Sell).wait().expect("two of three voters run");
+
+    assert_eq!(restart::<_, Till<7>>(&folder, servers).each_ref().map(sum), [12, 12]);
 }
 
 #[test]

@@ -73,10 +73,10 @@ impl<const WAITS: bool> StateMachine for Second<WAITS> {
     type Command = Later;
     type Answer = u64;
 
-    const VERSION: u32 = 2;
+    const VERSION: u32 = 1;
 
     fn needs(command: &Later) -> u32 {
-        if matches!(command, Later::Halve) { 2 } else { 0 }
+        if matches!(command, Later::Halve) { 1 } else { 0 }
     }
 
     fn next_expiry(&self, _: At) -> Option<u64> {
@@ -89,7 +89,7 @@ impl<const WAITS: bool> StateMachine for Second<WAITS> {
 
     fn apply(&mut self, command: Later, at: At) -> u64 {
         match command {
-            Later::Add(number) => self.sum += number + u64::from(at.version >= 2 || !WAITS),
+            Later::Add(number) => self.sum += number + u64::from(at.version >= 1 || !WAITS),
             Later::Halve => (self.sum, self.halvings) = (self.sum / 2, self.halvings + 1),
         }
         self.sum
