@@ -211,3 +211,20 @@ fn every_scenario_ends_with_its_outcome() {
         }
     }
 }
+
+/// A search through the trace after each event would take hours here.
+#[test]
+fn conditions_about_the_past_cover_a_run_whose_first_records_are_dropped() {
+    let past = r#"{ "count": { "what": "became_leader", "is": 1 } },
+        { "count": { "what": "vote_granted", "since": "led", "is": 0 } },
+        { "delivered": { "kind": "vote_request", "from": "S1", "is": 2 } },
+        { "led": { "of": "S1", "terms": [2] } },
+        { "granted": { "to": "S1", "term": 2, "by": ["S2", "S3"] } },
+        { "refused": { "to": "S1", "term": 2, "by": [] } }"#;
+    let steps = format!(
+        r#"{ELECT}, {{ "after": 100, "name": "led" }}, {{ "after": 3000000, "never": [{{ "not": {{ "all": [{past}] }} }}] }}"#
+    );
+
+    let played = scenario(r#"{ "servers": 3 }"#, &steps, past).and_then(|it| it.play().map_err(|it| it.to_string()));
+    assert!(played.expect("all counts stay").timeline.first_record().0 > 0);
+}

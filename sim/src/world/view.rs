@@ -354,9 +354,14 @@ impl World {
     }
 
     fn server_without_state(&self, server: &Server, count: usize) -> ServerView {
-        let (local, share) = self.local(server.id);
         let log = last(server.entries(), count).iter().map(|entry| self.entry_view(server, entry)).collect();
-        server.view(self.now(), local_view(&local, share), log)
+        server.view(self.now(), self.local_view(server.id), log)
+    }
+
+    /// Returns the view of a server's data beside Raft.
+    pub(crate) fn local_view(&self, server: NodeId) -> LocalView {
+        let (local, share) = self.local(server);
+        local_view(&local, share)
     }
 
     /// Returns the view of an entry in the log of `server`.
@@ -422,7 +427,7 @@ pub fn entry_at(server: &ServerView, index: LogIndex) -> Option<&EntryView> {
 impl Server {
     /// Returns the commit index, or the durable one while the server is down.
     fn commit(&self) -> LogIndex {
-        self.node().map_or(self.disk.durable().hard_state, Node::hard_state).commit
+        self.hard_state().commit
     }
 
     /// Returns the view of the server, without its state machine.

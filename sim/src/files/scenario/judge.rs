@@ -1,20 +1,24 @@
 //! Evaluates conditions.
+//!
+//! A step checks its conditions after every event, so a check must not get slower as the run goes on. It therefore reads the
+//! servers themselves instead of their views, which copy whole logs and states, and takes the history from the [`Past`].
 
-use alloc::string::String;
 use alloc::vec::Vec;
 
-use raftarium_core::sorted::{Sorted, SortedSet};
-use raftarium_core::{Event, NodeId, Role, Term};
+use raftarium_core::sorted::SortedSet;
+use raftarium_core::{Entry, NodeId, Role, Term};
 
-use super::condition::{Condition, EventKind, Fate, Output, Packets};
+use super::condition::{Condition, Fate, Output};
+use super::past::{Counted, Past};
 use crate::model::crdt::Tickets;
+use crate::model::kv::Kv;
 use crate::model::name::Name;
-use crate::model::packet::{Glimpse, PacketClass, PacketId, PacketKind};
+use crate::model::packet::PacketClass;
 use crate::model::request::{Answer, Request, RequestStatus};
 use crate::model::rule::Rule;
-use crate::model::trace::{Record, TraceEvent};
 use crate::timeline::Timeline;
-use crate::world::view::ServerView;
+use crate::world::server::Server;
+use crate::world::view::LocalView;
 
 impl Condition {
     /// Whether this condition holds at the current time of a run. A run has no named steps, so all counts start at its
@@ -22,14 +26,16 @@ impl Condition {
     #[doc(hidden)]
     #[must_use]
     pub fn holds_in(&self, timeline: &Timeline) -> bool {
-        Witness { timeline, marks: &Sorted::new() }.holds(self)
+        let mut past = Past::default();
+        past.catch_up(timeline);
+        Witness { timeline, past: &past }.holds(self)
     }
 }
 
-/// A run, with the positions of its named steps in the trace.
+/// A run, with the sums of its trace up to now.
 pub(super) struct Witness<'a> {
     pub(super) timeline: &'a Timeline,
-    pub(super) marks: &'a Sorted<String, usize>,
+    pub(super) past: &'a Past,
 }
 
 impl Witness<'_> {
@@ -48,75 +54,44 @@ impl Witness<'_> {
             }
             &Condition::Up(Name(server)) => self.role(server).is_some(),
             Condition::Role { of, is } => self.role(of.0) == Some(*is),
-            Condition::Term { of, is } => self.every(of, |server| is.has(server.term.0)),
-            Condition::Commit { of, is } => self.every(of, |server| is.has(server.commit.0)),
-            Condition::Durable { of, is } => self.every(of, |server| {
-                is.has(server.base.index.0 + count(server.log.iter().filter(|entry| entry.durable)))
+            Condition::Term { of, is } => self.every(of, &|server| is.has(server.hard_state().term.0)),
+            Condition::Commit { of, is } => self.every(of, &|server| is.has(server.hard_state().commit.0)),
+            Condition::Durable { of, is } => self.every(of, &|server| {
+                let is_durable = |entry: &Entry| server.node().is_none_or(|node| entry.id.index <= node.durable_index());
+                is.has(server.base().index.0 + server.entries().partition_point(is_durable) as u64)
             }),
-            Condition::Log { of, terms } => self.every(of, |server| server.terms() == *terms),
+            Condition::Log { of, terms } => self.every(of, &|server| {
+                let entries = server.entries();
+                entries.len() == terms.len() && entries.iter().map(|entry| &entry.id.term.0).eq(terms)
+            }),
             Condition::LogLength { of, is } => {
-                self.every(of, |server| is.has(server.base.index.0 + count(server.log.iter())))
+                self.every(of, &|server| is.has(server.base().index.0 + server.entries().len() as u64))
             }
-            Condition::SameLogs(of) => self.same_logs(of),
+            Condition::SameLogs(of) => self.all_alike(of, &|one, other| self.have_same_log(of, one, other)),
             Condition::SameStates(of) => {
-                let servers = self.servers(of);
-                servers.windows(2).all(|pair| pair[0].state == pair[1].state)
+                let hash = |server: &Server| server.kv().map_or(0, Kv::hash_of_pairs);
+                self.all_alike(of, &|one, other| hash(one) == hash(other))
             }
-            Condition::Value { of, key, is } => self.every(of, |server| {
-                let value = server.state.iter().find(|pair| pair.key == *key).map(|pair| &pair.value);
-                value == is.as_ref()
-            }),
-            Condition::Base { of, is } => self.every(&[*of], |server| is.has(server.base.index.0)),
-            Condition::Members { of, voters, outgoing, learners } => {
-                let named = |server: NodeId| of.is_empty() || of.contains(&Name(server));
-                let mut servers = world.servers().iter().filter(|server| named(server.id));
-                servers.all(|server| {
-                    server.node().is_some_and(|node| {
-                        let is = node.membership();
-                        same(is.voters(), voters) && same(is.outgoing(), outgoing) && same(is.learners(), learners)
-                    })
+            Condition::Value { of, key, is } => {
+                self.every(of, &|server| server.kv().and_then(|kv| kv.value(key)) == is.as_deref())
+            }
+            Condition::Base { of, is } => self.every(&[*of], &|server| is.has(server.base().index.0)),
+            Condition::Members { of, voters, outgoing, learners } => self.every(of, &|server| {
+                server.node().is_some_and(|node| {
+                    let is = node.membership();
+                    same(is.voters(), voters) && same(is.outgoing(), outgoing) && same(is.learners(), learners)
                 })
-            }
-            Condition::Granted { to, term, by } => set(by) == self.granted(to.0, Term(*term)),
-            Condition::Refused { to, term, by } => set(by) == self.refused(to.0, Term(*term)),
-            Condition::Led { of, terms } => {
-                let led = self.timeline.records().iter().filter_map(|record| {
-                    let TraceEvent::Node { server, event: Event::BecameLeader { term } } = record.what else {
-                        return None;
-                    };
-                    (server == of.0).then_some(term.0)
-                });
-                led.eq(terms.iter().copied())
-            }
-            Condition::Count { what, of, since, is } => {
-                let records = self.since(since.as_deref()).iter();
-                let those = records.filter(|record| {
-                    event(&record.what)
-                        .is_some_and(|(server, kind)| kind == *what && of.is_none_or(|Name(of)| of == server))
-                });
-                is.has(count(those))
-            }
-            Condition::Delivered { kind, from, to, since, is } => {
-                let packets = Packets { kind: *kind, from: *from, to: *to };
-                let mut sent: SortedSet<PacketId> = SortedSet::new();
-                for record in self.timeline.records() {
-                    if let TraceEvent::Sent { packet, from, to, what } = record.what
-                        && packets.are(what.kind.class(), from, to)
-                    {
-                        sent.insert(packet);
-                    }
-                    if let TraceEvent::Doubled { packet, copy } = record.what
-                        && sent.contains(&packet)
-                    {
-                        sent.insert(copy);
-                    }
-                }
-                let records = self.since(since.as_deref()).iter();
-                let those = records.filter(
-                    |record| matches!(record.what, TraceEvent::Delivered { packet, .. } if sent.contains(&packet)),
-                );
-                is.has(count(those))
-            }
+            }),
+            Condition::Granted { to, term, by } => are(self.past.granted.get(&(Term(*term), to.0)), by),
+            Condition::Refused { to, term, by } => are(self.past.refused.get(&(Term(*term), to.0)), by),
+            Condition::Led { of, terms } => self.past.led.get(&of.0).map_or(terms.is_empty(), |led| led == terms),
+            Condition::Count { what, of, since, is } => is.has(self.past.count(since.as_deref(), &|counted| {
+                matches!(counted, Counted::Event(kind, server) if kind == *what && is_end(*of, Some(server)))
+            })),
+            Condition::Delivered { kind, from, to, since, is } => is.has(self.past.count(since.as_deref(), &|counted| {
+                let Counted::Delivery(route) = counted else { return false };
+                route.kind == *kind && is_end(*from, route.from) && is_end(*to, route.to)
+            })),
             Condition::UnderWay(packets) => packets.first(world).is_some(),
             Condition::Request { number, is, result, tries, server } => self.request(*number).is_some_and(|request| {
                 fate(&request.status) == *is
@@ -124,26 +99,20 @@ impl Witness<'_> {
                     && tries.is_none_or(|tries| tries.has(request.tries.into()))
                     && server.is_none_or(|Name(server)| server == request.server)
             }),
-            Condition::Tickets { of, from, left } => self.every(of, |server| {
-                *left
-                    == match from {
-                        Tickets::Counter => server.local.unsold,
-                        Tickets::Shares => i64::try_from(server.local.unsold_shares).unwrap_or(i64::MAX),
-                    }
+            Condition::Tickets { of, from, left } => self.every(of, &|server| {
+                let LocalView { unsold, unsold_shares, .. } = world.local_view(server.id);
+                match from {
+                    Tickets::Counter => *left == unsold,
+                    Tickets::Shares => *left == i64::try_from(unsold_shares).unwrap_or(i64::MAX),
+                }
             }),
-            Condition::MergedValue { of, key, is } => self.every(of, |server| {
-                let value = server.local.map.iter().find(|pair| pair.key == *key).map(|pair| &pair.value);
-                value == is.as_ref()
+            Condition::MergedValue { of, key, is } => self.every(of, &|server| {
+                let map = world.local_view(server.id).map;
+                map.into_iter().find(|pair| pair.key == *key).map(|pair| pair.value) == *is
             }),
-            Condition::Merged(of) => {
-                let named = |server: &NodeId| of.is_empty() || of.contains(&Name(*server));
-                let servers = world.servers().iter().map(|server| server.id).filter(named);
-                world.is_merged(&servers.collect::<Vec<_>>())
-            }
+            Condition::Merged(of) => world.is_merged(&Vec::from_iter(self.servers(of).map(|server| server.id))),
             Condition::Sessions { of, is } => {
-                let named = |server: NodeId| of.is_empty() || of.contains(&Name(server));
-                let mut servers = world.servers().iter().filter(|server| named(server.id));
-                servers.all(|server| server.kv().is_some_and(|kv| is.has(count(kv.sessions()))))
+                self.every(of, &|server| server.kv().is_some_and(|kv| is.has(count(kv.sessions()))))
             }
             Condition::Quiet => {
                 let sign = |class| matches!(class, PacketClass::Heartbeat | PacketClass::AppendReply);
@@ -158,75 +127,42 @@ impl Witness<'_> {
         }
     }
 
-    /// Returns the records since the step named `mark`. By default, all records.
-    fn since(&self, mark: Option<&str>) -> &[Record] {
-        let records = self.timeline.records();
-        let first = mark.and_then(|mark| self.marks.get(mark).copied()).unwrap_or(0);
-        &records[first.min(records.len())..]
-    }
-
     fn role(&self, id: NodeId) -> Option<Role> {
         let server = self.timeline.world().servers().iter().find(|server| server.id == id)?;
         server.node().map(|node| node.role())
     }
 
-    fn servers(&self, of: &[Name]) -> Vec<ServerView> {
-        let servers = self.timeline.world().servers().iter();
-        let servers = servers.filter(|server| of.is_empty() || of.contains(&Name(server.id)));
-        servers.map(|server| self.timeline.world().server_view(server, usize::MAX)).collect()
+    /// Returns the servers with these names, or all servers for an empty list.
+    fn servers(&self, of: &[Name]) -> impl Iterator<Item = &Server> {
+        self.timeline.world().servers().iter().filter(move |server| of.is_empty() || of.contains(&Name(server.id)))
     }
 
-    fn every(&self, of: &[Name], holds: impl Fn(&ServerView) -> bool) -> bool {
-        self.servers(of).iter().all(holds)
+    fn every(&self, of: &[Name], holds: &dyn Fn(&Server) -> bool) -> bool {
+        self.servers(of).all(holds)
     }
 
-    fn same_logs(&self, of: &[Name]) -> bool {
-        let servers = self.servers(of);
-        let from = servers.iter().map(|server| server.base.index).max();
-        let log = |server: &ServerView| -> Vec<_> {
-            server
-                .log
-                .iter()
-                .filter(|entry| Some(entry.id.index) > from)
-                .map(|entry| (entry.id, entry.op.clone()))
-                .collect()
+    fn all_alike(&self, of: &[Name], are_alike: &dyn Fn(&Server, &Server) -> bool) -> bool {
+        self.servers(of).next().is_none_or(|first| self.servers(of).skip(1).all(|other| are_alike(first, other)))
+    }
+
+    /// Whether two servers have the same log, apart from the entries that one of the servers `of` has compacted.
+    fn have_same_log(&self, of: &[Name], one: &Server, other: &Server) -> bool {
+        let world = self.timeline.world();
+        let end = |server: &Server| server.entries().last().map_or(server.base(), |entry| entry.id);
+        if end(one) != end(other) {
+            return false;
+        }
+
+        // While Log Matching holds, logs with the same last entry are equal (§5.3).
+        if world.violations().is_empty() {
+            return true;
+        }
+        let compacted = self.servers(of).map(|server| server.base().index).max();
+        let log = |server: &Server| {
+            let entries = server.entries().iter().filter(|entry| Some(entry.id.index) > compacted);
+            Vec::from_iter(entries.map(|entry| (entry.id, world.entry_view(server, entry).op)))
         };
-        let end = |server: &ServerView| server.log.last().map_or(server.base, |entry| entry.id);
-        servers.windows(2).all(|pair| log(&pair[0]) == log(&pair[1]) && end(&pair[0]) == end(&pair[1]))
-    }
-
-    fn granted(&self, to: NodeId, of: Term) -> SortedSet<NodeId> {
-        let records = self.timeline.records().iter();
-        let granted = records.filter_map(|record| {
-            let TraceEvent::Node { server, event: Event::VoteGranted { to: whom, term } } = record.what else {
-                return None;
-            };
-            (whom == to && term == of).then_some(server)
-        });
-        granted.collect()
-    }
-
-    /// Returns the servers that refused their vote. The refusal does not contain the candidate's term, so the term
-    /// comes from the vote request.
-    fn refused(&self, to: NodeId, of: Term) -> SortedSet<NodeId> {
-        let records = self.timeline.records();
-        let refused = records.iter().filter_map(|record| {
-            let TraceEvent::Node { server, event: Event::VoteRefused { to: whom, .. } } = record.what else {
-                return None;
-            };
-            let asked = self.asked(record).filter(|_| whom == to)?;
-            (asked.term == Some(of) && asked.kind == PacketKind::VoteRequest).then_some(server)
-        });
-        refused.collect()
-    }
-
-    /// Returns the packet that caused `record`.
-    fn asked(&self, record: &Record) -> Option<Glimpse> {
-        let causes = self.timeline.causes(record.id);
-        causes.into_iter().find_map(|cause| {
-            let TraceEvent::Sent { what, .. } = cause.what else { return None };
-            Some(what)
-        })
+        log(one) == log(other)
     }
 
     fn request(&self, number: u32) -> Option<&Request> {
@@ -259,10 +195,13 @@ pub(super) fn output(status: &RequestStatus) -> Option<Output> {
     }
 }
 
-impl ServerView {
-    fn terms(&self) -> Vec<u64> {
-        self.log.iter().map(|entry| entry.id.term.0).collect()
-    }
+/// Whether `server` is the wanted end of a packet or an event. Without a name, any server or client is.
+fn is_end(wanted: Option<Name>, server: Option<NodeId>) -> bool {
+    wanted.is_none_or(|Name(wanted)| server == Some(wanted))
+}
+
+fn are(servers: Option<&SortedSet<NodeId>>, names: &[Name]) -> bool {
+    servers.map_or(names.is_empty(), |servers| *servers == set(names))
 }
 
 fn set(names: &[Name]) -> SortedSet<NodeId> {
@@ -275,32 +214,4 @@ fn same(ids: &[NodeId], names: &[Name]) -> bool {
 
 fn count<T>(these: impl Iterator<Item = T>) -> u64 {
     u64::try_from(these.count()).unwrap_or(u64::MAX)
-}
-
-/// Returns the server and the kind of an event that conditions can count.
-#[expect(clippy::wildcard_enum_match_arm, reason = "of many events these few are counted")]
-fn event(what: &TraceEvent) -> Option<(NodeId, EventKind)> {
-    match what {
-        TraceEvent::Crashed { server, .. } => Some((*server, EventKind::Crashed)),
-        TraceEvent::Node { server, event } => {
-            let kind = match event {
-                Event::ElectionStarted { .. } => EventKind::ElectionStarted,
-                Event::PreVoteStarted { .. } => EventKind::PreVoteStarted,
-                Event::BecameLeader { .. } => EventKind::BecameLeader,
-                Event::SteppedDown { .. } => EventKind::SteppedDown,
-                Event::TermAdvanced { .. } => EventKind::TermAdvanced,
-                Event::VoteGranted { .. } => EventKind::VoteGranted,
-                Event::VoteRefused { .. } => EventKind::VoteRefused,
-                Event::VoteIgnored { .. } => EventKind::VoteIgnored,
-                Event::AppendRefused { .. } => EventKind::AppendRefused,
-                Event::Truncated { .. } => EventKind::Truncated,
-                Event::SnapshotInstalled { .. } => EventKind::SnapshotInstalled,
-                Event::TransferStarted { .. } => EventKind::TransferStarted,
-                Event::TransferEnded { .. } => EventKind::TransferEnded,
-                _ => return None,
-            };
-            Some((*server, kind))
-        }
-        _ => None,
-    }
 }

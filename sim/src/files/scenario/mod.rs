@@ -20,6 +20,7 @@ mod judge;
 #[doc(hidden)]
 pub mod markup;
 mod of_run;
+mod past;
 mod play;
 mod text;
 mod voters;

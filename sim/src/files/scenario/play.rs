@@ -7,10 +7,10 @@ use core::fmt;
 use core::time::Duration;
 
 use raftarium_core::Instant;
-use raftarium_core::sorted::Sorted;
 
 use super::condition::Condition;
 use super::judge::Witness;
+use super::past::Past;
 use super::{Act, LENGTH_MAX, Scenario, Step, WITHIN};
 use crate::model::command::Command;
 use crate::model::command_error::CommandError;
@@ -170,7 +170,7 @@ impl Scenario {
         let setup = setup.map_err(|error| broken(Place::World, Instant::ZERO, Problem::Setup(error)))?;
         let timeline = Timeline::new(setup);
         let timeline = timeline.map_err(|error| broken(Place::World, Instant::ZERO, Problem::Setup(error)))?;
-        let mut player = Player { timeline, marks: Sorted::new(), began: Instant::ZERO, reached: Vec::new() };
+        let mut player = Player { timeline, past: Past::default(), began: Instant::ZERO, reached: Vec::new() };
         for (number, step) in (1..).zip(&self.steps) {
             player.step(step).map_err(|problem| player.failure(Place::Step(number), problem))?;
         }
@@ -250,8 +250,7 @@ pub(crate) fn trial(timeline: &Timeline, ending: Option<&Ending>) -> Trial {
 /// A scenario while it runs.
 struct Player {
     timeline: Timeline,
-    /// The number of records at the beginning of each named step.
-    marks: Sorted<String, usize>,
+    past: Past,
     /// The time of the last step.
     began: Instant,
     reached: Vec<Reached>,
@@ -263,15 +262,17 @@ impl Player {
         Failure { place, at: timeline.now(), problem, timeline: Some(timeline), reached: self.reached.clone() }
     }
 
-    fn holds(&self, condition: &Condition) -> bool {
-        Witness { timeline: &self.timeline, marks: &self.marks }.holds(condition)
+    fn holds(&mut self, condition: &Condition) -> bool {
+        self.past.catch_up(&self.timeline);
+        Witness { timeline: &self.timeline, past: &self.past }.holds(condition)
     }
 
     fn step(&mut self, step: &Step) -> Result<(), Problem> {
         self.began = self.wait(step)?;
         self.reached.push(Reached { at: self.began, commands: Vec::new() });
         if let Some(name) = &step.name {
-            self.marks.insert(name.clone(), self.timeline.records().len());
+            self.past.catch_up(&self.timeline);
+            self.past.mark(name);
         }
         self.expect(&step.expect)?;
         if step.first {
@@ -324,20 +325,22 @@ impl Player {
         if at > Instant::ZERO + LENGTH_MAX { Err(Problem::TooLong) } else { Ok(()) }
     }
 
-    fn never(&self, step: &Step) -> Result<(), Problem> {
+    fn never(&mut self, step: &Step) -> Result<(), Problem> {
+        // A long wait drops old records, which a later condition may count.
+        self.past.catch_up(&self.timeline);
         match step.never.iter().find(|condition| self.holds(condition)) {
             Some(condition) => Err(Problem::Happened(Box::new(condition.clone()))),
             None => Ok(()),
         }
     }
 
-    fn expect(&self, conditions: &[Condition]) -> Result<(), Problem> {
+    fn expect(&mut self, conditions: &[Condition]) -> Result<(), Problem> {
         let not_so: Vec<_> = conditions.iter().filter(|condition| !self.holds(condition)).cloned().collect();
         if not_so.is_empty() { Ok(()) } else { Err(Problem::NotSo(not_so)) }
     }
 
     /// Checks that exactly these rules are broken.
-    fn rules(&self, expected: &[Rule]) -> Result<(), Problem> {
+    fn rules(&mut self, expected: &[Rule]) -> Result<(), Problem> {
         if self.holds(&Condition::Broken(expected.to_vec())) {
             return Ok(());
         }

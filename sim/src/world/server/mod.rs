@@ -15,8 +15,8 @@ use core::num::NonZeroU32;
 use core::time::Duration;
 
 use raftarium_core::{
-    Boot, Config, Entry, Instant, LogIndex, Membership, Message, Mistake, Node, NodeId, PersistId, Persistent,
-    Progress, ProgressState, ReadMode, Unchanged,
+    Boot, Config, Entry, EntryId, HardState, Instant, LogIndex, Membership, Message, Mistake, Node, NodeId, PersistId,
+    Persistent, Progress, ProgressState, ReadMode, Unchanged,
 };
 
 use crate::checks::{Checks, DiskLook};
@@ -174,6 +174,16 @@ impl Server {
             Process::Up(running) => Some(&running.node),
             Process::Down => None,
         }
+    }
+
+    /// Returns the term, the vote and the commit index, which come from the disk while the server is down.
+    pub(crate) fn hard_state(&self) -> HardState {
+        self.node().map_or(self.disk.durable().hard_state, Node::hard_state)
+    }
+
+    /// Returns the last entry before [`Self::entries`].
+    pub(crate) fn base(&self) -> EntryId {
+        self.node().map_or(self.disk.durable().base, |node| node.log().snapshot())
     }
 
     /// Returns the entries after the snapshot, or those on the disk while the server is down.
