@@ -209,6 +209,6 @@ fn names_and_notes_cannot_control_the_terminal() {
     let text = "Why\u{1b}]0;title\u{7}?\nA\u{202e}b: 1(x\u{9b}2J) leader\nS2: 1\nAb crashes # \u{1b}[2J 你好\n";
     for format in ["text", "markdown", "mermaid", "svg", "scenario"] {
         let printed = ask(text, &["--format", format]).text();
-        assert!(printed.contains("2J 你好") && !printed.contains(marks), "{format}: {printed:?}");
+        assert!(printed.contains("你好") && !printed.contains(marks), "{format}: {printed:?}");
     }
 }

@@ -190,3 +190,13 @@ fn no_text_makes_the_reader_panic_and_each_board_reads_back(part: Part) {
     }
 }
 test_in_two_parts!(no_text_makes_the_reader_panic_and_each_board_reads_back);
+
+#[test]
+fn the_colours_of_a_terminal_change_no_text() {
+    for (text, _) in cases() {
+        for (start, end) in [("\u{1b}[1;32m", "\u{1b}[0m"), ("\u{1b}]0;title\u{7}\u{1b}[K", "\u{1b}(B\u{1b}[m")] {
+            let coloured = Vec::from_iter(text.lines().map(|line| format!("{start}{line}{end}"))).join("\n");
+            assert_eq!(result(&coloured), result(&text), "{text}");
+        }
+    }
+}

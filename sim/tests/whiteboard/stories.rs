@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use raftarium_kit::Random;
 use raftarium_sim::Timeline;
-use raftarium_sim::whiteboard::{Answer, Outcome, Role, changes};
+use raftarium_sim::whiteboard::{Answer, Form, Outcome, Role, Subject, changes};
 
 use super::proofs::check_promises;
 use super::{logs, played, whiteboard};
@@ -153,4 +153,17 @@ fn random_stories_end_under_each_changed_rule_and_break_nothing_without_one() {
         let broken = whiteboard(&board).to_scenario().expect("a run").broken;
         assert!(broken.is_empty() || !change.is_empty(), "{broken:?}\n{board}");
     }
+}
+
+#[test]
+fn a_follower_appends_only_the_entries_after_a_snapshot() {
+    let told = |steps: &str| {
+        let text = format!("S1: 1 1 1 leader commit 3\nS2: 1 1 1\nS3: 1\nS1 takes a snapshot\n{steps}");
+        whiteboard(&text).write(Subject::All, Form::Plain)
+    };
+
+    let alone = told("S1 replicates to S3");
+    assert!(alone.contains("S3 replaces its log") && !alone.contains("S3 appends"), "{alone}");
+    let with_more = told("S1 appends x\nS1 replicates to S3");
+    assert!(with_more.contains("S3 appends entry 4"), "{with_more}");
 }

@@ -1,6 +1,7 @@
 //! Turns a pasted text into plain lines, each with its note.
 //!
-//! Only decoration is dropped here: the fences and marks of Markdown, the marks of a comment, and the borders of tables.
+//! Only decoration is dropped here: the colours of a terminal, the fences and marks of Markdown, the marks of a comment, and the
+//! borders of tables.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -56,9 +57,27 @@ impl Plain {
     }
 }
 
-/// Splits a text at the line breaks of any operating system.
+/// Splits a text at the line breaks of any operating system, and removes the colours of a terminal.
 pub(crate) fn raw_lines(text: &str) -> Vec<String> {
-    text.replace("\r\n", "\n").split(['\n', '\r']).map(String::from).collect()
+    let without_colours = |line: &str| {
+        let mut parts = line.split('\u{1b}');
+        parts.next().into_iter().chain(parts.map(after_escape_sequence)).collect()
+    };
+    text.replace("\r\n", "\n").split(['\n', '\r']).map(without_colours).collect()
+}
+
+/// Skips the rest of a sequence such as `ESC [ 1 ; 32 m` or `ESC ( B` (ECMA-48). `part` is the text after the escape character.
+fn after_escape_sequence(part: &str) -> &str {
+    // The title of a window ends with a bell, or with the next escape character.
+    if part.starts_with(']') {
+        return part.split_once('\u{7}').map_or("", |(_, rest)| rest);
+    }
+
+    let last = match part.strip_prefix('[') {
+        Some(parameters) => parameters.trim_start_matches(|sign| matches!(sign, ' '..='?')),
+        None => part.trim_start_matches(|sign| matches!(sign, ' '..='/')),
+    };
+    last.strip_prefix(|sign: char| sign.is_ascii_graphic()).unwrap_or(last)
 }
 
 /// Returns the lines of a text. If it has a block of code that is marked `raft`, only that block counts.

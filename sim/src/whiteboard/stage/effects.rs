@@ -154,6 +154,11 @@ impl Decided {
         matches!(self.event, Event::Truncated { .. } | Event::SnapshotInstalled { .. })
     }
 
+    /// Returns the last index of the snapshot that the server has installed.
+    const fn snapshot(&self) -> Option<LogIndex> {
+        if let Event::SnapshotInstalled { last, .. } = self.event { Some(last.index) } else { None }
+    }
+
     const fn is_commit_of_leader(&self) -> bool {
         matches!(self.reason, Reason::Copies { .. })
     }
@@ -205,7 +210,10 @@ pub(super) fn changes(before: &[State], after: &[State], decisions: &[Decided]) 
         changes.add_decision(decided);
     }
     for (server, (old, new)) in servers.clone() {
-        let added = Vec::from_iter(new.log.iter().filter(|cell| !has(old, cell)).map(id));
+        // The entries in a snapshot have their own sentence.
+        let installed = decisions.iter().filter(|decided| decided.server == server).filter_map(Decided::snapshot).max();
+        let is_added = |cell: &&Cell| Some(cell.index) > installed && !has(old, cell);
+        let added = Vec::from_iter(new.log.iter().filter(is_added).map(id));
         if !added.is_empty() {
             changes
                 .add(server, if new.role == Role::Leader { Change::Created(added) } else { Change::Appended(added) });
