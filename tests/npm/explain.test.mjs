@@ -26,6 +26,7 @@ test("the logs of an outage get the right answer, in all forms", async () => {
   assert.equal((await explain(one)).cause.code, "no_majority");
   assert.doesNotMatch((await explain([one, two], { hideNames: true })).text, /node-|127\.0/);
   assert.doesNotMatch((await explain([one, two], { hideNames: "true" })).text, /node-|127\.0/);
+  await assert.rejects(explain("a letter to node-1", { hideNames: true }), { code: "unknown-logs", given: [] });
 });
 
 test("bytes can be a log or an archive", async () => {

@@ -189,8 +189,8 @@ export interface Report {
   /** How well each file was understood. */
   files: Reading[];
   /**
-   * `worked`: a line shows a working leader, and none shows an outage. `failed`: the logs show an outage, differing data, or a fault
-   * and no working leader. `unknown`: they show neither a leader nor a fault, or writes may have failed.
+   * `worked`: the logs end with a leader, and show no outage. `failed`: the logs show an outage, differing data, or a fault
+   * and no working leader. `unknown`: they show neither a fault nor a leader at their end, or writes may have failed.
    */
   outcome: "worked" | "failed" | "unknown";
   /**
@@ -204,7 +204,7 @@ export interface Report {
   full_text: string;
 }
 
-/** An error of this package. `given` has the first lines of unknown logs, or the name of an unreadable file. */
+/** An error of this package. `given` has the first lines of unknown logs, or the name of an unreadable file, except with `hideNames`. */
 export class RaftariumError extends Error {
   readonly code: "invalid-argument" | "unknown-logs" | "unreadable-file" | "load-failed";
   readonly given: unknown;
@@ -212,7 +212,8 @@ export class RaftariumError extends Error {
 }
 
 /**
- * Explains the logs of one server or several. With `hideNames`, the report has no names and addresses.
+ * Explains the logs of one server or several. With `hideNames`, the report has no names and addresses, and no more of the logs
+ * than `full_text`: a quoted line has only its message, and the lines, warnings and remedies that this text doesn't print are empty.
  *
  * @example
  * const { headline, cause } = await explain({ "a.log": a, "b.log": b });

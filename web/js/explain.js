@@ -49,7 +49,7 @@ export async function explain(logs, options = {}) {
   const report = JSON.parse(generated.explain(names, bytes, lengths, Boolean(hideNames)));
   if (report.unreadable) {
     const { file, message } = report.unreadable;
-    throw new RaftariumError({ code: "unreadable-file", message, given: file, allowed: undefined }, undefined);
+    throw new RaftariumError({ code: "unreadable-file", message, given: file ?? undefined, allowed: undefined }, undefined);
   }
   if (report.unknown) {
     const message = "this is no log of etcd, Consul, Vault, Nomad or rqlite";

@@ -10,7 +10,7 @@ use crate::{help, values};
 
 const DETAILS: &str = "\
 Reads the logs of etcd, Consul, Vault, Nomad and rqlite. The first sentence tells the state at the end of the logs. \
-Exits with 0 if a line shows a working leader, and nothing shows an outage or failed writes. Exits with 1 if the \
+Exits with 0 if the logs end with a leader, and nothing shows an outage or failed writes. Exits with 1 if the \
 cluster had no leader, took no writes, was stopped or has differing data, or if the logs show a fault and no leader. \
 Exits with 4 if the logs can't tell, or if writes may have failed. Exits with 3 if a file can't be read, or if none is \
 a log of a known system.";

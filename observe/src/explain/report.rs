@@ -96,6 +96,9 @@ pub struct Report {
     /// Whether the logs show a recovery. Even an answer without a fault needs its steps then.
     #[serde(skip)]
     was_recovered: bool,
+    /// Whether each quoted line is already shortened to its message.
+    #[serde(skip)]
+    has_only_messages: bool,
 }
 
 /// A cause.
@@ -256,6 +259,7 @@ pub fn explain(mut logs: Vec<Log>) -> Result<Report, UnknownLogs> {
         sources,
         last_resort,
         was_recovered: cluster.members.recovery.is_some(),
+        has_only_messages: false,
     })
 }
 

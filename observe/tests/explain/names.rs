@@ -9,12 +9,52 @@ use raftarium_observe::{Report, explain};
 use crate::cases::{self, File, logs, report};
 use crate::screen::recordings;
 
-/// Returns all that a hidden report can show: its text, its JSON, and the lines for the page.
+/// Returns all that a report with aliases can show: its text, its JSON, and the lines for the page.
 fn hidden(report: &Report) -> String {
-    let hidden = report.clone().without_names();
+    let hidden = report.clone().with_aliases();
     let json = serde_json::to_string(&(&hidden, &hidden.events)).expect("JSON");
     hidden.text() + &hidden.full_text() + &json
 }
+
+/// Gives each line of the logs a secret of its own, as a field and in its paths.
+fn with_secrets(files: &[File]) -> Vec<File> {
+    let mut numbers = 1_000_000..;
+    let mut add_secret = |line: &str| {
+        let secret = format!("secret{}", numbers.next().expect("a number"));
+        let line = line.replace("dir\":\"", &format!("dir\":\"/{secret}"));
+        match line.strip_suffix('}') {
+            Some(fields) => format!("{fields},\"key\":\"{secret}\"}}\n"),
+            None => format!("{line} key={secret}\n"),
+        }
+    };
+    let changed = |(name, bytes): &File| {
+        (name.clone(), String::from_iter(String::from_utf8_lossy(bytes).lines().map(&mut add_secret)).into_bytes())
+    };
+    files.iter().map(changed).collect()
+}
+
+fn the_fields_of_a_shared_report_have_only_the_secrets_that_its_text_shows(part: Part) {
+    let secrets = |text: &str| {
+        let text = String::from_iter(text.split_whitespace());
+        // A long line can be cut inside its secret.
+        let number = |rest: &str| String::from_iter(rest.chars().take(6).take_while(char::is_ascii_digit));
+        BTreeSet::from_iter(text.split("secret1").skip(1).map(number))
+    };
+
+    let mut removed = 0;
+    for case in cases::sweep_all(part) {
+        let report = report(&with_secrets(&case.files));
+        let (aliased, shared) = (report.clone().with_aliases(), report.without_names());
+        let in_json = |report: &Report| secrets(&serde_json::to_string(&(report, &report.events)).expect("JSON"));
+
+        assert_eq!((shared.text(), shared.full_text()), (aliased.text(), aliased.full_text()), "{}", case.name);
+        let unread = Vec::from_iter(in_json(&shared).difference(&secrets(&shared.full_text())).cloned());
+        assert!(unread.is_empty(), "{}: {unread:?}", case.name);
+        removed += in_json(&aliased).len() - in_json(&shared).len();
+    }
+    assert!(removed > 0);
+}
+test_in_two_parts!(the_fields_of_a_shared_report_have_only_the_secrets_that_its_text_shows);
 
 fn no_recording_keeps_a_name_or_an_address_when_they_are_hidden(part: Part) {
     for case in recordings(part) {

@@ -2,7 +2,7 @@
 
 use raftarium_observe::{Code, Ending, Moment, Outcome, Report};
 
-use crate::cases::{everyday_case, report};
+use crate::cases::{self, File, everyday_case, report};
 use crate::clocks::with_clock;
 
 fn log(case: &str) -> &'static str {
@@ -97,4 +97,27 @@ fn a_quoted_warning_that_only_shows_a_start_says_so() {
     let report = everyday_case("etcd-3.4.23-rolling-restart-then-majority-killed").report();
     let said = report.said(&report.lines[0]);
     assert!(said.starts_with("A new start, shown by “") && said.ends_with("default route”"), "{said}");
+}
+
+/// A pager cuts the lines about roles, so the timeline misses the time in which a killed server was down.
+#[test]
+fn a_server_that_starts_anew_is_not_called_paused_when_its_lines_are_cut() {
+    let mut new_starts = 0;
+    for case in cases::in_folder("").iter().filter(|case| case.name.contains("killed")) {
+        for width in [160, 180, 200, 220] {
+            let in_pager = |(name, bytes): &File| {
+                let host = name.trim_end_matches(".log");
+                let cut = |line| format!("{:.width$}\n", format!("Mar 02 10:00:00 host{host} etcd[700]: {line}"));
+                (name.clone(), String::from_iter(String::from_utf8_lossy(bytes).lines().map(cut)).into_bytes())
+            };
+            let report = report(&Vec::from_iter(case.files.iter().map(in_pager)));
+
+            for cause in report.incidents.iter().flat_map(|incident| &incident.causes) {
+                let starts_anew = cause.lines.iter().any(|line| report.said(line).starts_with("A new start"));
+                assert!(!starts_anew || cause.code != Code::LeaderStalled, "{}, {width}: {}", case.name, report.text());
+                new_starts += usize::from(starts_anew);
+            }
+        }
+    }
+    assert!(new_starts > 0);
 }

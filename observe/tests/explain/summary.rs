@@ -59,6 +59,9 @@ fn assert_outcome_fits(report: &Report) -> usize {
     let is_open = report.incidents.iter().any(|incident| incident.to.is_none());
     assert!(report.ending != Ending::Leader || !(is_open || all_are_out), "{}", report.full_text());
     assert!(report.ending != Ending::Outage || is_open, "{}", report.full_text());
+    assert!(report.outcome() != Outcome::Worked || report.ending == Ending::Leader, "{}", report.full_text());
+    let denies_leader = all.contains("No line shows that the cluster had a leader");
+    assert!(!denies_leader || report.ending != Ending::Leader, "{}", report.full_text());
     assert!(flat(&report.text()).starts_with(&report.state), "{}", report.text());
     mentions
 }
@@ -142,6 +145,30 @@ fn the_log_of_a_stopped_server_does_not_show_that_the_leader_goes_on() {
     let log = with_seed(2028).files.iter().filter(|(name, _)| name.contains("host3"));
     let report = report(&Vec::from_iter(log.cloned()));
     assert!(report.ending == Ending::Unknown && !report.state.contains("has a leader"), "{}", report.text());
+}
+
+#[test]
+fn the_log_of_a_leader_that_was_sealed_does_not_show_that_the_cluster_worked() {
+    let log = "2026-03-02T10:00:00.011Z [INFO]  storage.raft: entering leader state: leader=\"Node at a:8201 [Leader]\"
+2026-03-02T10:00:00.300Z [INFO]  core: post-unseal setup complete
+2026-03-02T10:20:00.000Z [INFO]  core: marked as sealed
+2026-03-02T10:20:00.600Z [INFO]  core: vault is sealed
+";
+    let voters = ["a", "b", "c"].map(|id| format!("{{Suffrage:Voter ID:{id} Address:{id}:8201}}")).join(" ");
+    let start = format!(
+        "2026-03-02T09:59:55.000Z [INFO]  storage.raft: initial configuration: index=9 servers=\"[{voters}]\"\n"
+    );
+
+    let report = report(&[("a.log".into(), (start + log).into())]);
+    assert_eq!((report.outcome(), report.ending), (Outcome::Unknown, Ending::Unknown), "{}", report.text());
+}
+
+#[test]
+fn a_leader_that_only_its_late_heartbeats_reveal_is_not_denied() {
+    let log = "2025-05-06 11:46:53.381839 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 91ms)";
+    let report = report(&[("a.log".into(), log.into())]);
+    assert_eq!((report.ending, report.cause.code), (Ending::Leader, Code::NotInLog), "{}", report.text());
+    assert_outcome_fits(&report);
 }
 
 #[test]

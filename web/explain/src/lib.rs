@@ -7,6 +7,8 @@ use raftarium_readers::{WorkerFile, encode, logs};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::wasm_bindgen;
 
+const UNREADABLE: &str = "a file can't be read. Leave out `hideNames` to see its name and the reason";
+
 /// Explains the files with these `names`. `bytes` has all of them in a row, and `lengths` has their sizes.
 ///
 /// Returns the report as JSON, with its texts in `text` and `full_text`. For unknown logs, returns `{"unknown": […]}` with their
@@ -30,7 +32,9 @@ fn report(names: Vec<String>, mut bytes: &[u8], lengths: &[u32], hide_names: boo
         if Files::is_packed(&file[..file.len().min(512)]) {
             let mut files = Files::default();
             if let Err(bad) = files.read(&name, Cursor::new(file)) {
-                return json!({ "unreadable": { "file": bad.file, "message": bad.to_string() } });
+                let (file, message) =
+                    if hide_names { (None, UNREADABLE.to_owned()) } else { (Some(&bad.file), bad.to_string()) };
+                return json!({ "unreadable": { "file": file, "message": message } });
             }
             logs.extend(files.into_named_logs());
         } else {
@@ -48,6 +52,8 @@ fn report(names: Vec<String>, mut bytes: &[u8], lengths: &[u32], hide_names: boo
             report["full_text"] = full_text.into();
             report
         }
+        // Any word of an unknown text can be a name.
+        Err(_) if hide_names => json!({ "unknown": [] }),
         Err(unknown) => json!({ "unknown": unknown.lines }),
     }
 }

@@ -124,7 +124,7 @@ pub fn read(inputs: &[impl Input]) -> Result<Explained, String> {
 
     Ok(match explain(all.into_logs()) {
         Ok(report) => {
-            let without_names = Box::new(report.clone().without_names().into());
+            let without_names = Box::new(report.clone().with_aliases().into());
             Explained::Known { report: Box::new(report.into()), without_names }
         }
         Err(unknown) => match Survey::read(&pasted(inputs)?) {

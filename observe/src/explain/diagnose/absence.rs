@@ -292,8 +292,15 @@ fn judge<'a>(case: &Case<'a>, absence: Absence<'a>, search: Option<&'a Record>) 
     let deadline = LogTime { at: since.at + case.timing.notice_late, ..first(since) };
     if let Some(wakes) = next.filter(|next| must_complain(case, &absence) && case.is_before(deadline, first(next))) {
         // The host of a stalled program accepts connections.
-        let is_refused = absence.failures(|why| why == Failure::Refused).next().is_some();
-        return if is_refused { Absence { away: Away::Gone, ..absence } } else { slept(absence, wakes) };
+        if absence.failures(|why| why == Failure::Refused).next().is_some() {
+            return Absence { away: Away::Gone, ..absence };
+        }
+
+        // A server that starts anew didn't stand still. If its lines are cut, its log can lack the time in which it was down.
+        return match log.between(wakes.at, wakes.at + ROUNDING).iter().find(|line| line.fact == Fact::Starts) {
+            Some(start) => Absence { away: Away::Vanished, own: Some(start), to: Some(start.at), ..absence },
+            None => slept(absence, wakes),
+        };
     }
 
     // A stalled server neither waits for a new connection, nor elects a successor in time.

@@ -18,6 +18,7 @@ use crate::explain::model::words::list;
 use crate::explain::read::line::Level;
 use crate::explain::timeline::cluster::Cluster;
 use crate::explain::timeline::servers::Server;
+use crate::explain::timeline::states::State;
 
 /// Healthy servers also fail a request now and then. From so many on, a fault is more likely.
 const MANY_FAILURES: u64 = 10;
@@ -77,7 +78,15 @@ fn objection(cluster: &Cluster, leads: Option<&Record>, warnings: &[Warning]) ->
     if let Some(warning) = alarming(warnings) {
         return Some(format!("{} reported “{}”, and no cause explains it.", list(&warning.servers), warning.title()));
     }
-    let Some(leads) = leads else { return Some("No line shows that the cluster had a leader.".to_owned()) };
+    let Some(leads) = leads else {
+        // A late heartbeat or a lost leader also reveals a leader, but not that it has done its work.
+        let mut states = cluster.history.phases.iter().flatten().map(|phase| phase.state);
+        return Some(if states.any(|state| matches!(state, State::Leads | State::Follows(_))) {
+            "The leader appears only in warnings, so no line shows that it worked.".to_owned()
+        } else {
+            "No line shows that the cluster had a leader.".to_owned()
+        });
+    };
 
     let dead = cluster.servers.all.iter().find(|server| ends_with_error(server));
     let mut members = cluster.servers.iter().filter(|(id, _)| cluster.members.has(*id)).map(|(_, server)| server);

@@ -1,7 +1,7 @@
 //! States how the cluster is at the end of the logs, in the answer's first sentence, its [`Outcome`] and its [`Ending`].
 //!
 //! All come from one place, so they can't contradict each other. They only repeat what the incidents say, and add
-//! whether a line shows a leader. Silence proves nothing: a good outcome needs such a line.
+//! whether a line shows a leader. Silence proves nothing: a good outcome needs logs that end with a leader.
 
 use super::candidate::Candidate;
 use super::course::Course;
@@ -130,7 +130,10 @@ fn at_the_end(
         0 if is_risky || (write_fails && answer == Code::NotInLog) => {
             Summary::new(Outcome::Unknown, Ending::Unknown, state + ", but writes may have failed")
         }
-        0 => Summary::new(Outcome::Worked, ending, state + &remaining_trouble(cluster, main)),
+        0 if ending == Ending::Leader => {
+            Summary::new(Outcome::Worked, ending, state + &remaining_trouble(cluster, main))
+        }
+        0 => Summary::new(Outcome::Unknown, ending, state + &remaining_trouble(cluster, main)),
         _ => Summary::new(Outcome::Failed, ending, state + &remaining_trouble(cluster, main)),
     }
 }

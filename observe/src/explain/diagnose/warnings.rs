@@ -58,6 +58,15 @@ impl Warning {
         self.servers.iter_mut().chain([&mut self.text, &mut self.message, &mut self.example.text]).for_each(hide);
     }
 
+    /// Replaces all texts of the group by this message.
+    pub(crate) fn keep_only(&mut self, message: String) {
+        if !self.is_rest() {
+            self.text.clone_from(&message);
+        }
+        self.example.text.clone_from(&message);
+        self.message = message;
+    }
+
     /// Whether these are the panics with which Go repeats the logged messages of another group.
     fn repeats(&self, other: &Self) -> bool {
         self.text.strip_prefix("panic: ").is_some_and(|text| other.text.starts_with(text))

@@ -67,7 +67,7 @@ pub enum Certainty {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// A line shows a working leader, and none shows an outage. Single servers can still have a fault.
+    /// The logs end with a leader, and show no outage. Single servers can still have a fault.
     Worked,
     /// The logs show an outage, an alarm, differing data or a stopped cluster, or a fault and no working leader.
     Failed,

@@ -2,13 +2,16 @@
 //!
 //! A first pass gives an alias to each server, each file, and each other host that a text names. A second pass replaces
 //! them in all texts. So a host that one line reveals in a URL is also hidden where it stands alone.
+//!
+//! No rule finds all secrets, such as keys and paths, so people read the text before they share it. The fields of a report have
+//! whole lines and further remedies, which that text lacks. A third pass therefore removes all that the text doesn't show.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::explain::model::names::THIS_SERVER;
 use crate::explain::model::quote::Quote;
-use crate::explain::report::{Report, hosts};
+use crate::explain::report::{Report, hosts, steps};
 
 /// Files, folders and containers often have these names. They tell nothing, and sentences and commands need them.
 const ORDINARY: &[&str] =
@@ -77,8 +80,20 @@ impl Aliases {
 
 impl Report {
     /// Replaces the names of servers, hosts and files, and all IP addresses, also in quoted lines and commands.
+    ///
+    /// The result has no more of the logs than its [`full_text`](Self::full_text). A quoted line has only its message, and the
+    /// lines, warnings and remedies that the text doesn't print are empty.
     #[must_use]
-    pub fn without_names(mut self) -> Self {
+    pub fn without_names(self) -> Self {
+        let mut report = self.with_aliases();
+        report.keep_only_printed();
+        report
+    }
+
+    /// Replaces the names like [`without_names`](Self::without_names), but keeps all lines, for a page that displays them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_aliases(mut self) -> Self {
         let files = BTreeSet::from_iter(self.files.iter().map(|file| &file.file).chain(&self.unused).cloned());
         let files = BTreeMap::from_iter(files.into_iter().zip((1..).map(|number| format!("log-{number}"))));
         let aliases = self.aliases(&files);
@@ -98,6 +113,37 @@ impl Report {
         }
         self.sources.clear();
         self
+    }
+
+    /// Removes each text that can have a part of the logs, unless the full text prints it.
+    fn keep_only_printed(&mut self) {
+        // The full text wraps its lines and breaks long words.
+        let squeezed = |text: &str| String::from_iter(text.split_whitespace());
+        let printed = squeezed(&self.full_text());
+        let is_printed = |text: &str| printed.contains(&squeezed(text));
+        let if_printed = |text: String| if is_printed(&text) { text } else { String::new() };
+
+        self.events.clear();
+        let whole = self.clone();
+        self.quotes_mut().for_each(|quote| quote.text = if_printed(whole.said(quote)));
+        self.has_only_messages = true;
+        self.warnings.iter_mut().for_each(|warning| warning.keep_only(if_printed(warning.message.clone())));
+
+        let has_printed_remedy =
+            self.was_recovered || self.causes().first().is_some_and(|cause| self.needs_steps(cause));
+        if !has_printed_remedy {
+            self.remedy.clear();
+        }
+        for incident in &mut self.incidents {
+            incident.rival.take_if(|rival| !is_printed(&rival.text) || !is_printed(&rival.decides));
+            for cause in &mut incident.causes {
+                cause.text = if_printed(std::mem::take(&mut cause.text));
+                cause.collect_next.retain(|look| is_printed(look));
+                if !is_printed(&steps::text(&cause.steps)) {
+                    cause.steps.clear();
+                }
+            }
+        }
     }
 
     fn aliases(&mut self, files: &BTreeMap<String, String>) -> Aliases {

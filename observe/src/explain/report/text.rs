@@ -68,6 +68,10 @@ impl Report {
 
     /// Returns the message of a line, with the error, and with names instead of IDs.
     pub fn said(&self, line: &Quote) -> String {
+        if self.has_only_messages {
+            return line.text.clone();
+        }
+
         let mut names = Aliases::default();
         for lane in &self.servers {
             lane.names.iter().filter(|name| is_id(name)).for_each(|id| names.add(id, &lane.name));

@@ -50,7 +50,8 @@ fn silence<'a>(case: &Case<'a>) -> Option<Candidate<'a>> {
         return Some(Candidate { fault: Fault::Stalled(longest), ..candidate });
     }
 
-    if !matches!(absence.away, Away::Mute | Away::Silent | Away::Unclear) {
+    let starts_anew = absence.own.is_some_and(|line| line.fact == Fact::Starts);
+    if starts_anew || !matches!(absence.away, Away::Mute | Away::Silent | Away::Unclear) {
         return None;
     }
 
