@@ -111,6 +111,9 @@ for (const [tens, firstStart] of /** @type {const} */ ([[10, false], [20, null],
     await servers.close(victim);
     const { list } = await servers.start(fresh, () => ({ ...first(), ...patient, voters: [] }));
     await leader.setVoters([boss, other, fresh]);
+    // The leader would refuse another change until it has left the joint membership.
+    await leader.setVoters([boss, other]);
+    await leader.setVoters([boss, other, fresh]);
     await until("the new server has the command", () => leader.read().then(() => list.length === 1));
   });
 }

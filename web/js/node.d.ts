@@ -172,7 +172,7 @@ export class RaftNode<Answer = unknown> {
 
   /**
    * Replaces the voters. Call it on the leader, for example to replace a server that has lost its storage. Resolves when the
-   * change is committed.
+   * whole change is committed, so that the cluster no longer needs the removed servers.
    *
    * @throws {RaftariumError} `not-leader`, or `change-refused` with the reason. The errors of {@link propose} are possible,
    * too.

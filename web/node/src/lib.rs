@@ -40,6 +40,8 @@ pub struct Core {
     /// Committed proposals that the state machine has not applied. A leader can commit entries before its own disk has
     /// them.
     committed: Vec<Resolution>,
+    /// The first entry of the change of the voters that a caller waits for, and the outcome of that entry.
+    change: Option<(EntryId, Option<Outcome>)>,
     /// The checksum of all records so far.
     checksum: Checksum,
 }
@@ -64,6 +66,7 @@ impl Core {
             taken: None,
             incoming: Vec::new(),
             committed: Vec::new(),
+            change: None,
             checksum: Checksum::default(),
         })
     }
@@ -162,8 +165,9 @@ impl Core {
         let added = wanted.iter().filter(|id| !current.is_voter(**id)).map(|id| Change::AddVoter(*id));
         let removed = current.voters().iter().filter(|id| !wanted.contains(id)).map(|id| Change::Remove(*id));
         let changes: Vec<_> = added.chain(removed).collect();
-        let change = self.node.change_membership(time(now), &changes, Transition::Auto);
-        Ok(entry_name(change.map_err(Refusal::from)?))
+        let entry = self.node.change_membership(time(now), &changes, Transition::Auto).map_err(Refusal::from)?;
+        self.change = Some((entry, None));
+        Ok(change_name(entry))
     }
 
     /// Reports that a write is durable.
@@ -283,16 +287,17 @@ impl Core {
                     settled([read_name(id.sequence)], failure)
                 }
                 Output::Proposals(resolution) => {
-                    let failure = match resolution.outcome {
-                        Outcome::Committed if resolution.last > applied => {
-                            self.committed.push(resolution);
-                            continue;
-                        }
-                        Outcome::Committed => None,
-                        Outcome::Superseded { .. } => Some(Refusal::superseded()),
-                        Outcome::Unknown { reason } => Some(reason.into()),
-                    };
-                    settled(entry_names(resolution), failure)
+                    if let Some((entry, outcome)) = &mut self.change
+                        && entry.term == resolution.term
+                        && (resolution.first..=resolution.last).contains(&entry.index)
+                    {
+                        *outcome = Some(resolution.outcome);
+                    }
+                    if resolution.outcome == Outcome::Committed && resolution.last > applied {
+                        self.committed.push(resolution);
+                        continue;
+                    }
+                    settled(entry_names(resolution), failure(resolution.outcome))
                 }
                 Output::Forwarded { id, end } => match end {
                     Forwarded::Appended(entry) => object([
@@ -306,11 +311,22 @@ impl Core {
                 Output::Event(_) => continue,
             };
         }
-        JsValue::UNDEFINED
+        self.finished_change().unwrap_or(JsValue::UNDEFINED)
     }
 }
 
 impl Core {
+    /// Reports the end of a change of the voters. A joint membership still needs the old voters, so the change ends only when
+    /// the entry that leaves this membership is committed, too.
+    fn finished_change(&mut self) -> Option<JsValue> {
+        let (entry, Some(outcome)) = self.change? else { return None };
+        if outcome == Outcome::Committed && self.node.membership_at(self.node.hard_state().commit)?.is_joint() {
+            return None;
+        }
+        self.change = None;
+        Some(settled([change_name(entry)], failure(outcome)))
+    }
+
     /// Returns a record with the complete state, and with the `snapshot` that ends at `base`.
     fn whole(&mut self, base: EntryId, snapshot: Bytes) -> Uint8Array {
         self.checksum = Checksum::default();
@@ -336,6 +352,18 @@ impl Core {
 fn settled(ids: impl IntoIterator<Item = String>, failure: Option<Refusal>) -> JsValue {
     let ids = list(ids.into_iter().map(JsValue::from));
     object([("type", "settled".into()), ("ids", ids), ("failure", failure.map_or(JsValue::UNDEFINED, Into::into))])
+}
+
+fn failure(outcome: Outcome) -> Option<Refusal> {
+    match outcome {
+        Outcome::Committed => None,
+        Outcome::Superseded { .. } => Some(Refusal::superseded()),
+        Outcome::Unknown { reason } => Some(reason.into()),
+    }
+}
+
+fn change_name(entry: EntryId) -> String {
+    format!("change {entry}")
 }
 
 fn entry_name(entry: EntryId) -> String {
