@@ -403,6 +403,9 @@ impl Server {
         self.calls.own.is_opening = false;
         if let Some(Applied::Opened(session)) = opened {
             self.calls.own.session = Some(session);
+        } else if let Some(why) = self.shared.failure() {
+            // A halted leader fails each attempt at once, so further attempts would only fill its log.
+            self.calls.queue.drain(..).for_each(|command| (command.callback)(Err(Error::Unknown(why.as_str().into()))));
         }
         self.send_queued();
         self.ticked();

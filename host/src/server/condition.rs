@@ -116,7 +116,7 @@ impl fmt::Display for Condition {
             Self::Serving => f.write_str("this server serves"),
             Self::Upgrading => f.write_str(
                 "an earlier version is still in force, and its program can't read the data of this one. Use a server with the \
-                 earlier program, or finish the upgrade. That needs all voters, and none may be halted",
+                 earlier program, or finish the upgrade. The leader's `status` says what it waits for",
             ),
             Self::Disputed(other) => write!(
                 f,

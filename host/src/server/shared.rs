@@ -18,7 +18,8 @@ use crate::state::any::AnyState;
 use crate::sys::Locked;
 
 /// The stored values must keep their forms, because the corrected type still has to read them.
-pub(super) const CORRECT_THE_TYPE: &str = "Or correct how its type is serialized, so that this value comes back equal, and all other values are stored as before";
+pub(super) const CORRECT_THE_TYPE: &str = "change only how its type is serialized, so that this value comes back equal, and \
+                                           all other values are stored as before";
 
 #[derive(Debug, Default)]
 pub(crate) struct Shared {
@@ -139,8 +140,8 @@ impl Shared {
     ///
     /// A corrected type gives the state another hash, so it needs a version that is not yet in force.
     pub(super) fn correction(&self) -> String {
-        let version = if self.version() < self.program { "Keep the new `VERSION`" } else { "Raise `VERSION`" };
-        format!("{CORRECT_THE_TYPE}. {version}, and change nothing else")
+        let version = if self.version() < self.program { "keep the new `VERSION`" } else { "raise `VERSION`" };
+        format!("Or {version}, and {CORRECT_THE_TYPE}")
     }
 
     /// Returns how to read a value from another server. Without facts about that server, it counts as having the version in force.

@@ -249,8 +249,8 @@ impl Server {
                 // Without the snapshot of the last switch, a higher version would halt.
                 let correction = if self.lacks_switch_snapshot() {
                     format!(
-                        "{CORRECT_THE_TYPE}. Keep `VERSION`, stop all servers, delete the file `{HASH}` in each folder, and start \
-                         the corrected program"
+                        "Or keep `VERSION`, and {CORRECT_THE_TYPE}. Then stop all servers, delete the file `{HASH}` in each \
+                         folder, and start the corrected program"
                     )
                 } else {
                     self.shared.correction()

@@ -92,7 +92,7 @@ fn a_command_that_fits_only_into_postcard_is_refused_until_a_new_version_correct
     let folder = Folder::new("correction");
     let server = unstorable(&folder);
     let refusal = server.apply(Command::Both(Size(ROUNDED), Some(None))).wait();
-    assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("Raise `VERSION`")), "{refusal:?}");
+    assert!(matches!(&refusal, Err(Error::Refused(why)) if why.contains("raise `VERSION`")), "{refusal:?}");
     server.stop().wait().expect("it stops");
 
     let corrected = assert_recovers::<1>(&folder);
@@ -105,7 +105,7 @@ fn a_state_that_fits_only_into_postcard_gets_its_snapshot_from_a_new_version() {
     let server = unstorable(&folder);
     server.snapshot().wait().expect_err("a new order of the fields would swap their values");
     let advice = problem(&server, "snapshots");
-    assert!(advice.contains("Raise `VERSION`"), "{advice}");
+    assert!(advice.contains("raise `VERSION`"), "{advice}");
     server.stop().wait().expect("it stops");
 
     assert_recovers::<1>(&folder);
@@ -128,7 +128,7 @@ fn a_switch_that_waits_for_the_state_gets_a_correction_with_the_same_new_version
 
     let waiting = open::<Volume<1, false>>(&folder);
     let advice = problem(&waiting, "upgrade");
-    assert!(advice.contains("Keep the new `VERSION`"), "{advice}");
+    assert!(advice.contains("keep the new `VERSION`"), "{advice}");
     waiting.stop().wait().expect("it stops");
 
     assert_recovers::<1>(&folder);
@@ -168,7 +168,7 @@ fn a_state_without_the_snapshot_of_its_switch_gets_a_correction_with_the_same_ve
 
     let switched = open::<Late<1, false>>(&folder);
     let advice = problem(&switched, "snapshots");
-    assert!(advice.contains("Keep `VERSION`") && advice.contains("delete the file `hash`"), "{advice}");
+    assert!(advice.contains("keep `VERSION`") && advice.contains("delete the file `hash`"), "{advice}");
     switched.stop().wait().expect("it stops");
 
     // The next version would read a state that is two versions older.

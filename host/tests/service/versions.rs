@@ -217,6 +217,23 @@ fn a_program_that_skips_a_version_halts_at_a_command_until_the_next_version_has_
 }
 
 #[test]
+fn a_command_at_a_halted_leader_fails_with_the_reason_and_does_not_fill_the_log() {
+    let folder = Folder::new("gap");
+    raftarium::create(folder.join("1"), &line(&folder, 1)).expect("a new server");
+    let old = open::<0>(&folder.join("1"));
+    old.apply(Command::Sell).wait().expect("an answer");
+    crash(&old, &folder.join("1"));
+
+    let halted = open::<2>(&folder.join("1"));
+    let last = || halted.status().wait().expect("it runs").last;
+    halted.read(|_, _| ()).wait().expect_err("it halts at the old command");
+    let before = last();
+
+    let failure = halted.apply(Command::Sell).wait().expect_err("it applies nothing").to_string();
+    assert!(failure.contains("Install version 1 first") && last() < before + 10, "{failure}, after entry {}", last());
+}
+
+#[test]
 fn a_server_that_skips_a_version_halts_alone_even_if_it_leads() {
     for leader in [1, 2] {
         let folder = Folder::new("gap");

@@ -92,7 +92,7 @@ fn values_in_postcard_get_their_names_from_a_version_that_corrects_the_size() {
         let old = start::<Quota>(&folder);
         old.apply(IN_CBOR).wait().expect("an answer");
         let advice = old.snapshot().wait().expect_err("no new snapshot is in `postcard`").to_string();
-        assert!(advice.contains("Raise `VERSION`"), "{advice}");
+        assert!(advice.contains("raise `VERSION`"), "{advice}");
         old.stop().wait().expect("it stops");
 
         let new = start::<Corrected>(&folder);
