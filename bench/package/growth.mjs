@@ -74,10 +74,11 @@ function atOnce(count, id, call, /** @type {Partial<RaftNodeOptions>} */ options
 /** Waits without Raft. Its factor is that of the garbage collector, which has more work with objects that live longer. @type {Measure} */
 function plainPromises(size) {
   return time(async () => {
-    const calls = Array.from({ length: size }, () => Promise.withResolvers());
-    const results = Promise.all(calls.map(async ({ promise }) => promise));
+    /** @type {((value: unknown) => void)[]} */
+    const waiting = [];
+    const results = Promise.all(Array.from({ length: size }, async () => new Promise((resolve) => void waiting.push(resolve))));
     await nextTurn();
-    for (const { resolve } of calls) resolve(undefined);
+    for (const resolve of waiting) resolve(undefined);
     await results;
   });
 }
@@ -121,6 +122,11 @@ const conditions = [
   { base: { of: "S1", is: huge } },
   { value: { key: "k0", is: "2" } },
   { sessions: { is: huge } },
+  { request: { number: 1, is: "superseded" } },
+  { members: { voters: ["S1"] } },
+  { tickets: { from: "counter", left: -1 } },
+  { merged_value: { key: "k0", is: "2" } },
+  { any: [{ under_way: { kind: "snapshot" } }, { leaders: 2 }, { role: { of: "S2", is: "leader" } }, { not: { up: "S2" } }, { not: { broken: [] } }] },
   { all: [{ same_logs: [] }, { same_states: [] }, { merged: [] }, "quiet", { leads: "S2" }] },
 ];
 

@@ -72,6 +72,7 @@ test("the package contains exactly the necessary files", () => {
     "node.d.ts",
     "node.js",
     "node/arguments.js",
+    "node/calls.js",
     "node/cluster.js",
     "node/disk.js",
     "node/files.d.ts",

@@ -152,10 +152,10 @@ fn without_the_previous_program_one_server_accepts_its_replay_and_the_others_reb
 }
 
 #[test]
+#[expect(clippy::disallowed_types, reason = "the time comes from the command")]
 fn a_replay_whose_state_has_no_hash_halts() {
     /// `serde` can't write a time before 1970.
     #[derive(Default, Serialize, Deserialize)]
-    #[expect(clippy::disallowed_types, reason = "the time comes from the command")]
     struct Due<const IS_EARLY: bool>(Option<std::time::SystemTime>);
     impl<const IS_EARLY: bool> StateMachine for Due<IS_EARLY> {
         type Command = Duration;
