@@ -103,8 +103,10 @@ fn a_quoted_warning_that_only_shows_a_start_says_so() {
 #[test]
 fn a_server_that_starts_anew_is_not_called_paused_when_its_lines_are_cut() {
     let mut new_starts = 0;
-    for case in cases::in_folder("").iter().filter(|case| case.name.contains("killed")) {
-        for width in [160, 180, 200, 220] {
+    let by_hand = cases::in_folder("");
+    let killed = by_hand.iter().filter(|case| case.name.contains("killed"));
+    for case in killed.chain([1211, 15000].map(cases::with_seed)) {
+        for width in [160, 180, 200, 210, 220] {
             let in_pager = |(name, bytes): &File| {
                 let host = name.trim_end_matches(".log");
                 let cut = |line| format!("{:.width$}\n", format!("Mar 02 10:00:00 host{host} etcd[700]: {line}"));
