@@ -73,7 +73,7 @@ pub use world::view::{
 pub use {
     checks::linear,
     explanations::{figure, hindsight},
-    model::{kv::Kv, order::Order, paper, reason},
+    model::{fault, kv::Kv, order::Order, paper, reason},
     pictures::{chart, notation, panel, stage},
     timeline::compare::{self, Lockstep, Parting},
     world::state_diffs::{StateDiff, StateDiffs},

@@ -55,7 +55,7 @@ fn what_happened(trial: &Trial, found: &Found) -> String {
     let Ok(timeline) = timeline else { return text };
 
     let records = timeline.all_records();
-    let chain = story::chain(&timeline.causes(finding.after), records);
+    let chain = story::chain(&timeline.causes(finding.after), records, timeline.setup());
     let _ = writeln!(text, "\nCauses, and all faults before them:");
     list_of(&mut text, &chain, records, CAUSES_MAX);
 

@@ -368,21 +368,6 @@ pub enum Command {
     },
 }
 
-impl Command {
-    /// Whether the command only uses the cluster, and changes no server or link.
-    pub(crate) const fn is_of_client(&self) -> bool {
-        matches!(
-            self,
-            Self::Request { .. }
-                | Self::Requests { .. }
-                | Self::Enqueue { .. }
-                | Self::GiveUp { .. }
-                | Self::SetRetries { .. }
-                | Self::ChangeLocally { .. }
-        )
-    }
-}
-
 /// The maximum number of operations in one command.
 pub const OPS_MAX: usize = 10_000;
 

@@ -9,6 +9,7 @@ pub(crate) mod command_file;
 pub(crate) mod crdt;
 pub(crate) mod disk;
 pub(crate) mod encode;
+pub mod fault;
 pub(crate) mod footprint;
 pub(crate) mod history;
 pub(crate) mod host;

@@ -19,6 +19,8 @@ use crate::model::setup_file::World;
 
 /// The maximum number of servers in a world.
 pub const SERVERS_MAX: u32 = 51;
+/// Stories switch elections off with a timeout of at least this length.
+pub const NEVER: Duration = Duration::from_secs(10);
 /// The maximum number of clients in a world.
 pub const CLIENTS_MAX: u32 = 9;
 /// The longest duration that a setting can have, such as a latency, a write or a client's timeout: one hour.

@@ -14,6 +14,7 @@ mod sentence;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::time::Duration;
 
 use crate::checks::linear::numbered;
 use crate::model::command::Command;
@@ -21,6 +22,7 @@ use crate::model::naming::Naming;
 use crate::model::op::Op;
 use crate::model::order::Order;
 use crate::model::request::RequestId;
+use crate::model::setup::{SERVERS_MAX, Setup};
 use crate::model::text::shorten;
 use crate::model::trace::{Record, RecordId, TraceEvent};
 use crate::world::World;
@@ -37,6 +39,9 @@ pub use {
     },
 };
 
+/// The commands of one action are a microsecond apart, and a new server needs at most two for each other server.
+pub(crate) const WELCOME: Duration = Duration::from_micros(2 * SERVERS_MAX as u64 + 2);
+
 /// Whether the start of a server is a restart. The first start has no cause.
 #[doc(hidden)]
 #[must_use]
@@ -51,32 +56,28 @@ pub const fn is_command(record: &Record) -> bool {
     matches!(record.what, TraceEvent::Commanded(_))
 }
 
-/// Whether the command is a fault. The story of a broken rule leads back to its faults.
+/// Whether the record is a command that may have begun a fault. The story of a broken rule leads back to these records.
 #[doc(hidden)]
 #[must_use]
-pub const fn is_fault(command: &Command) -> bool {
-    matches!(
-        command,
-        Command::Crash { .. }
-            | Command::Kill { .. }
-            | Command::CrashAfter { .. }
-            | Command::Pause { .. }
-            | Command::Cut { .. }
-            | Command::Partition { .. }
-            | Command::Isolate { .. }
-            | Command::Clog { .. }
-            | Command::Filter { .. }
-            | Command::Delay { .. }
-            | Command::SetLink { .. }
-            | Command::SetAllLinks { .. }
-            | Command::Packet { .. }
-            | Command::Wipe { .. }
-            | Command::SetDisk { .. }
-            | Command::FlipBit { .. }
-            | Command::SetClock { .. }
-            | Command::JumpClock { .. }
-            | Command::MakeMistakes { .. }
-    )
+pub fn is_fault(record: &Record, setup: &Setup) -> bool {
+    matches!(&record.what, TraceEvent::Commanded(command) if command.describe().possible_fault(setup).is_some())
+}
+
+/// Whether the record is one of the commands with which the lab gives a new server the conditions of the others. Such a
+/// command is no news of its own.
+#[doc(hidden)]
+#[must_use]
+pub fn is_welcome(record: &Record, records: &[Record]) -> bool {
+    let TraceEvent::Commanded(command @ (Command::Configure { .. } | Command::SetLink { .. } | Command::Cut { .. })) =
+        &record.what
+    else {
+        return false;
+    };
+    let earlier = records[..records.partition_point(|other| other.id < record.id)].iter().rev();
+    earlier.take_while(|other| record.at.since(other.at) <= WELCOME).any(|other| {
+        matches!(other.what, TraceEvent::Started { server, .. } if command.describe().concern.names(server))
+            && is_new_server(other, records)
+    })
 }
 
 /// Returns the causes of a record together with all earlier faults, oldest first. The causes come from
@@ -84,10 +85,9 @@ pub const fn is_fault(command: &Command) -> bool {
 /// records.
 #[doc(hidden)]
 #[must_use]
-pub fn chain<'a>(causes: &[&'a Record], records: &'a [Record]) -> Vec<&'a Record> {
+pub fn chain<'a>(causes: &[&'a Record], records: &'a [Record], setup: &Setup) -> Vec<&'a Record> {
     let Some(last) = causes.first() else { return Vec::new() };
-    let is_fault = |record: &&Record| matches!(&record.what, TraceEvent::Commanded(command) if is_fault(command));
-    let faults = records.iter().take_while(|record| record.id < last.id).filter(is_fault);
+    let faults = records.iter().take_while(|record| record.id < last.id).filter(|record| is_fault(record, setup));
     let mut chain: Vec<&Record> = causes.iter().copied().chain(faults).collect();
     chain.order_by_key(|record| record.id);
     chain.dedup_by_key(|record| record.id);

@@ -8,13 +8,14 @@ use alloc::vec::Vec;
 use core::num::NonZeroU64;
 use core::time::Duration;
 
-use raftarium_core::sorted::{Sorted, SortedSet};
+use raftarium_core::sorted::SortedSet;
 use raftarium_core::{Instant, NodeId};
 use serde::{Deserialize, Serialize};
 
 use crate::model::address::ClientId;
 use crate::model::command::{Command, OPS_MAX, Pace, Timed};
 use crate::model::disk::DiskSettings;
+use crate::model::fault::{Concern, Fault};
 use crate::model::link::LinkSettings;
 use crate::model::name;
 use crate::model::op::{Op, ReadBy};
@@ -126,13 +127,7 @@ impl Ending {
     /// Returns the commands that end the faults of `before`, followed by the clients' requests.
     #[must_use]
     pub fn commands(&self, setup: &Setup, before: &[Timed]) -> Vec<Timed> {
-        let mut commands = Vec::new();
-        if servers_after(setup, before) > 1 {
-            commands.push(Command::HealAll);
-            commands.push(Command::SetAllLinks { settings: LinkSettings::default() });
-            commands.extend(mends(before));
-        }
-        commands.extend(repairs(setup, before));
+        let mut commands = Vec::from_iter(Fault::ALL.iter().flat_map(|fault| repairs(*fault, setup, before)));
         let is_attached = |server| self.attached.iter().any(|&(from, to)| from == server || to == server);
         for server in (1..=servers_after(setup, before)).map(NodeId) {
             if is_attached(server) && !self.core.contains(&server) {
@@ -271,61 +266,70 @@ pub(crate) fn servers_after(setup: &Setup, commands: &[Timed]) -> u64 {
     u64::from(setup.servers).saturating_add(u64::try_from(added).unwrap_or(0))
 }
 
-/// Returns the commands that undo the server faults of `before`. Servers with a pending `CrashAfter` are killed now,
-/// and disks and clocks work normally again.
-fn repairs(setup: &Setup, before: &[Timed]) -> Vec<Command> {
-    let (mut fused, mut paused, mut disks) = (SortedSet::new(), SortedSet::new(), SortedSet::new());
-    let (mut drifts, mut set_back) = (SortedSet::new(), Sorted::<NodeId, i64>::new());
-    for Timed { command, .. } in before {
-        if let Command::CrashAfter { server, .. } = command {
-            fused.insert(*server);
-        } else if let Command::Pause { server } = command {
-            paused.insert(*server);
-        } else if let Command::SetDisk { server, .. } = command {
-            disks.insert(*server);
-        } else if let Command::SetClock { server, .. } = command {
-            drifts.insert(*server);
-        } else if let Command::JumpClock { server, by_us } = command
-            && *by_us < 0
-        {
-            let back = set_back.entry(*server).or_default();
-            *back = back.saturating_sub(*by_us);
+/// Returns the commands that undo one kind of fault after the commands `before`. The world isn't known yet, so they repair
+/// each link and each server at which such a fault has begun or ended.
+fn repairs(fault: Fault, setup: &Setup, before: &[Timed]) -> Vec<Command> {
+    let has_links = servers_after(setup, before) > 1;
+    let links = directions(fault, setup, before).into_iter().filter(|_| has_links);
+    let servers = servers_with(&[fault], setup, before).into_iter();
+
+    match fault {
+        Fault::Cut => Vec::from_iter(has_links.then_some(Command::HealAll)),
+        Fault::LinkSettings => {
+            Vec::from_iter(has_links.then_some(Command::SetAllLinks { settings: LinkSettings::default() }))
         }
+        Fault::Clog => links.map(|(from, to)| Command::Unclog { from, to, both: false }).collect(),
+        Fault::Filter => {
+            links.map(|(from, to)| Command::Filter { from, to, both: false, classes: Vec::new() }).collect()
+        }
+        Fault::DiskSettings => servers.map(|server| Command::SetDisk { server, settings: setup.disk }).collect(),
+        Fault::Drift => servers.map(|server| Command::SetClock { server, drift_ppm: 0 }).collect(),
+        // A server whose clock was set back would wait until the clock reaches its earlier time again.
+        Fault::ClockJump => servers.filter_map(|server| jump_forward(server, before)).collect(),
+        Fault::Pause => servers.map(|server| Command::Resume { server }).collect(),
+        // The writes that piled up before a stalled disk would keep it busy for long. Killing the server discards them.
+        Fault::ComingCrash => {
+            let killed = servers_with(&[Fault::ComingCrash, Fault::DiskSettings], setup, before);
+            killed.into_iter().map(|server| Command::Kill { server }).collect()
+        }
+        // The ending restarts the servers of its core, and the others may stay down.
+        Fault::Crash => Vec::new(),
+        // These faults are over without a command, or no command can undo them.
+        Fault::Packet | Fault::Attack | Fault::Wipe | Fault::Damage => Vec::new(),
+        // The fuzzer never delays a kind of message, and a trial with mistakes is meant to show their effect.
+        Fault::Delay | Fault::Mistakes => Vec::new(),
     }
-    // The writes that piled up before a stalled disk would keep it busy for long. Killing the server discards them.
-    fused.extend(disks.iter().copied());
-    let disks = disks.into_iter().map(|server| Command::SetDisk { server, settings: setup.disk });
-    let drifts = drifts.into_iter().map(|server| Command::SetClock { server, drift_ppm: 0 });
-    // A server whose clock was set back would wait until the clock reaches its earlier time again.
-    let back = set_back.into_iter().map(|(server, by_us)| Command::JumpClock { server, by_us });
-    let paused = paused.into_iter().map(|server| Command::Resume { server });
-    let fused = fused.into_iter().map(|server| Command::Kill { server });
-    disks.chain(drifts).chain(back).chain(paused).chain(fused).collect()
 }
 
-/// Returns the commands that undo the link faults that `HealAll` and `SetAllLinks` leave.
-fn mends(before: &[Timed]) -> impl Iterator<Item = Command> {
-    let mut clogged = SortedSet::new();
-    let mut filtered = SortedSet::new();
-    for Timed { command, .. } in before {
-        match command {
-            Command::Clog { from, to, both } => {
-                clogged.insert((*from, *to));
-                if *both {
-                    clogged.insert((*to, *from));
-                }
-            }
-            Command::Filter { from, to, both, classes: _ } => {
-                filtered.insert((*from, *to));
-                if *both {
-                    filtered.insert((*to, *from));
-                }
-            }
-            // Not a fault, undone by another command of the ending, or over without one.
-            _ => {}
+/// Returns the places of the commands that begin or end one of these faults.
+fn concerns(faults: &[Fault], setup: &Setup, before: &[Timed]) -> Vec<Concern> {
+    let all = before.iter().map(|timed| timed.command.describe());
+    all.filter(|it| it.fault(setup).is_some_and(|(fault, _)| faults.contains(&fault))).map(|it| it.concern).collect()
+}
+
+fn servers_with(faults: &[Fault], setup: &Setup, before: &[Timed]) -> SortedSet<NodeId> {
+    let server = |concern| if let Concern::Server(server) = concern { Some(server) } else { None };
+    concerns(faults, setup, before).into_iter().filter_map(server).collect()
+}
+
+/// Returns the sender and the receiver of each direction of a link at which a fault has begun or ended.
+fn directions(fault: Fault, setup: &Setup, before: &[Timed]) -> SortedSet<(NodeId, NodeId)> {
+    let mut directions = SortedSet::new();
+    for concern in concerns(&[fault], setup, before) {
+        if let Concern::Link { from, to, both } = concern {
+            directions.insert((from, to));
+            directions.extend(both.then_some((to, from)));
         }
     }
-    let unclog = clogged.into_iter().map(|(from, to)| Command::Unclog { from, to, both: false });
-    let open = |(from, to)| Command::Filter { from, to, both: false, classes: Vec::new() };
-    unclog.chain(filtered.into_iter().map(open))
+    directions
+}
+
+/// Returns the jump that makes up for all jumps back of a server's clock.
+fn jump_forward(server: NodeId, before: &[Timed]) -> Option<Command> {
+    let back = |timed: &Timed| match timed.command {
+        Command::JumpClock { server: own, by_us } if own == server => by_us.min(0),
+        _ => 0,
+    };
+    let by_us = before.iter().map(back).fold(0, i64::saturating_sub);
+    (by_us > 0).then_some(Command::JumpClock { server, by_us })
 }

@@ -181,7 +181,7 @@ fn a_write_says_which_fault_stops_it() {
             "S1 can’t reach a majority with working disks, so it can’t commit x=1.",
         ),
         (vec![stall(1)], 400, "S1 can’t write to its disk, so the client gets no answer to x=1."),
-        (vec![lossy], 1, "S1 reaches 5 of 5 voters, but faulty links may stop writes."),
+        (vec![lossy], 1, "S1 reaches 5 of 5 voters, but lost messages may stop writes."),
     ];
 
     for (faults, millis, sentence) in cases {

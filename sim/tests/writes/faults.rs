@@ -98,7 +98,6 @@ pub(super) const FAULTS: [Fault; 33] = [
     },
 ];
 
-/// The commands that must be carried out in the runs.
-pub(super) const KINDS: &str = "Crash Kill CrashAfter Pause Wipe FlipBit SetDisk Cut Isolate Partition Clog Filter \
-                                Delay SetLink SetAllLinks SetClock JumpClock Configure MakeMistakes AddServer \
-                                ChangeMembership Transfer TimeOut Attack Protect Packet";
+/// The commands that must be carried out in the runs, besides one for each kind of fault.
+pub(super) const KINDS: &str = "Crash Kill Cut Isolate Partition SetLink SetAllLinks Configure AddServer ChangeMembership \
+                                Transfer TimeOut Protect";

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::TraceEvent;
 use raftarium_sim::core::{Event, random};
+use raftarium_sim::fault::Fault;
 use raftarium_sim::outlook::writes::{HORIZON, PROMPT};
 use raftarium_sim::swarm::{self, Profile};
 
@@ -198,9 +199,14 @@ fn later(timeline: &Timeline, seed: u64) -> Timeline {
 
 fn each_claim_agrees_with_a_copy_that_loses_servers_and_writes(part: Part) {
     let (mut scores, mut wrong, mut kinds) = (BTreeMap::new(), Vec::new(), BTreeSet::new());
+    let mut faults = BTreeSet::new();
     let seeds = part.seeds(0..ALL, QUICK);
     for seed in seeds.clone() {
         let timeline = run(seed);
+        faults.extend(timeline.records().iter().filter_map(|record| match &record.what {
+            TraceEvent::Commanded(command) => command.describe().possible_fault(timeline.setup()),
+            _ => None,
+        }));
         kinds.extend(timeline.records().iter().filter_map(|record| match &record.what {
             TraceEvent::Commanded(command) => format!("{command:?}").split(' ').next().map(str::to_owned),
             _ => None,
@@ -220,7 +226,8 @@ fn each_claim_agrees_with_a_copy_that_loses_servers_and_writes(part: Part) {
         return;
     }
 
-    assert_eq!(KINDS.split(' ').find(|kind| !kinds.contains(*kind)), None, "each kind of fault occurs");
+    assert_eq!(KINDS.split(' ').find(|kind| !kinds.contains(*kind)), None, "each further command occurs");
+    assert_eq!(Vec::from_iter(faults), Fault::ALL, "each kind of fault occurs");
     assert!(scores.values().all(|score| score.open * 4 < score.runs), "most claims are definite");
     assert!(scores["sentence"].wrong_by_counting > 0, "the oracle can refute a claim");
 }

@@ -150,7 +150,7 @@ fn meter(meter: &story::Meter) -> Meter {
         _ => "group",
     };
     let rows = meter.rows().into_iter().map(|(name, group)| MeterRow {
-        name: name.map(Into::into),
+        name,
         counted: group.counted.clone(),
         voters: group.voters,
         needed: group.needed,

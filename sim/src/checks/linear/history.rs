@@ -76,6 +76,8 @@ pub struct ClientHistory {
     open: Sorted<RequestId, String>,
     place: u64,
     unwatched: u64,
+    /// Whether the check of a key has ignored a result, because its client had given up.
+    has_late_result: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -108,6 +110,11 @@ impl ClientHistory {
     #[must_use]
     pub const fn unwatched(&self) -> u64 {
         self.unwatched
+    }
+
+    /// Whether the checks have ignored a result, so that only the full search can tell whether it is right.
+    pub(crate) const fn has_late_result(&self) -> bool {
+        self.has_late_result
     }
 
     /// Returns the keys for which the check has found a violation.
@@ -208,6 +215,7 @@ impl ClientHistory {
         if !watch.goes_on() {
             return anomalies;
         }
+        self.has_late_result |= matches!(outcome, KeyOutcome::Returned(_)) && !watch.check.listens(id);
         let watch = Arc::make_mut(watch);
         if watch.tell(self.place, id, outcome) == Verdict::Violated {
             let witness = watch.window.explain(id, self.place);

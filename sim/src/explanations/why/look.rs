@@ -15,6 +15,7 @@ use raftarium_core::{Entry, EntryId, Event, Instant, LogIndex, Node, NodeId, Rol
 use super::{Cause, Thing};
 use crate::model::address::Address;
 use crate::model::command::Command;
+use crate::model::fault::Concern;
 use crate::model::naming::Naming;
 use crate::model::reason;
 use crate::model::trace::{Record, RecordId, TraceEvent};
@@ -351,38 +352,11 @@ fn about(record: &Record) -> Thing {
 }
 
 fn about_command(command: &Command) -> Thing {
-    match command {
-        Command::Cut { from, to, .. }
-        | Command::Heal { from, to, .. }
-        | Command::SetLink { from, to, .. }
-        | Command::Clog { from, to, .. }
-        | Command::Unclog { from, to, .. }
-        | Command::Filter { from, to, .. }
-        | Command::Delay { from, to, .. }
-        | Command::Attack { from, to, .. } => Thing::Link { from: *from, to: *to },
-        Command::Packet { packet, .. } => Thing::Packet(*packet),
-        Command::Crash { server }
-        | Command::Restart { server }
-        | Command::TimeOut { server }
-        | Command::Isolate { server }
-        | Command::Kill { server }
-        | Command::CrashAfter { server, .. }
-        | Command::Pause { server }
-        | Command::Resume { server }
-        | Command::Wipe { server }
-        | Command::SetDisk { server, .. }
-        | Command::FlipBit { server, .. }
-        | Command::SetClock { server, .. }
-        | Command::JumpClock { server, .. }
-        | Command::Configure { server, .. }
-        | Command::ChangeMembership { server, .. }
-        | Command::LeaveJoint { server }
-        | Command::Transfer { server, .. }
-        | Command::ForgetLeader { server }
-        | Command::Compact { server }
-        | Command::RequestSnapshot { server }
-        | Command::MakeMistakes { server, .. } => Thing::Server(*server),
-        _ => Thing::Cluster,
+    match command.describe().concern {
+        Concern::Link { from, to, .. } => Thing::Link { from, to },
+        Concern::Packet(packet) => Thing::Packet(packet),
+        Concern::Server(server) => Thing::Server(server),
+        Concern::Cluster | Concern::Client => Thing::Cluster,
     }
 }
 

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::{Mistake, Mistakes, NodeId};
 
-use super::look::{Look, commanded};
+use super::look::Look;
 use super::{CAUSES_MAX, Cause, NotSo, Thing};
 use crate::model::command::Command;
 use crate::model::text::{commas, subject};
@@ -26,7 +26,7 @@ pub(super) fn broken(look: &Look<'_>, number: u32) -> Result<Vec<Cause>, NotSo> 
     let mut causes = [Cause::new(words, about).when(after.as_ref())].to_vec();
     let mut faults: Vec<Cause> = Vec::new();
     let mut end = violation.after;
-    while let Some(fault) = look.landmark_before(end, &|record| commanded(record).is_some_and(is_fault)) {
+    while let Some(fault) = look.landmark_before(end, &|record| is_fault(record, look.timeline.setup())) {
         faults.push(look.told(&fault));
         end = fault.id;
         if faults.len() == FAULTS {

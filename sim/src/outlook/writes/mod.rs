@@ -12,6 +12,7 @@ mod attempt;
 mod copy;
 mod margin;
 mod search;
+mod signs;
 mod weakness;
 
 use alloc::vec::Vec;

@@ -9,7 +9,7 @@ use raftarium_core::quorum::VoteResult;
 use raftarium_core::{Node, NodeId, Role};
 use raftarium_ops::ClusterStatus;
 
-use super::copy::PROMPT;
+use super::signs::{self, Gravity, is_slow};
 use crate::model::link::LinkSettings;
 use crate::model::order::Order;
 use crate::model::packet::PacketClass;
@@ -31,204 +31,12 @@ pub struct Weakness {
     gravity: Gravity,
 }
 
-/// The gravest comes first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Gravity {
-    /// A server can't store entries, or a link can't carry them. A restart doesn't help.
-    Blocks,
-    /// A server doesn't run.
-    Absent,
-    /// A server is late to start an election.
-    Delays,
-    /// Writes or elections may take longer.
-    Hampers,
-}
-
 impl Weakness {
     /// Whether the fault can keep a server from getting the log, also after a restart.
     #[must_use]
     pub fn blocks(&self) -> bool {
         self.gravity == Gravity::Blocks
     }
-}
-
-/// A fault of servers. Its words follow the name of one server, or of several.
-struct OfServers {
-    gravity: Gravity,
-    one: &'static str,
-    many: &'static str,
-    repair: &'static str,
-    has: fn(&World, &Server) -> bool,
-}
-
-const OF_SERVERS: [OfServers; 13] = [
-    OfServers {
-        gravity: Gravity::Blocks,
-        one: "has lost its log",
-        many: "have lost their logs",
-        repair: "Replace a wiped server by a new one. Another leader would send it the log again, but it may have \
-                 forgotten its votes.",
-        has: has_lost_log,
-    },
-    OfServers {
-        gravity: Gravity::Blocks,
-        one: "has a damaged disk",
-        many: "have damaged disks",
-        repair: "Replace a damaged server by a new one.",
-        has: |_, server| server.corruption.is_some() && server.node().is_none(),
-    },
-    OfServers {
-        gravity: Gravity::Blocks,
-        one: "has a full disk",
-        many: "have full disks",
-        repair: "Free some space on the disk. Restart the server if it has stopped.",
-        has: |_, server| server.disk.settings().full,
-    },
-    OfServers {
-        gravity: Gravity::Blocks,
-        one: "has a stalled disk",
-        many: "have stalled disks",
-        repair: "Let the disk write again.",
-        has: |_, server| server.disk.settings().stalled,
-    },
-    OfServers {
-        gravity: Gravity::Absent,
-        one: "has crashed",
-        many: "have crashed",
-        repair: "A restart brings a server back.",
-        has: |_, server| server.node().is_none(),
-    },
-    OfServers {
-        gravity: Gravity::Absent,
-        one: "is paused",
-        many: "are paused",
-        repair: "A paused server counts again when it resumes.",
-        has: |_, server| server.paused,
-    },
-    OfServers {
-        gravity: Gravity::Hampers,
-        one: "is about to lose power",
-        many: "are about to lose power",
-        repair: "A restart brings a server back.",
-        has: |_, server| server.fuse.is_some(),
-    },
-    OfServers {
-        gravity: Gravity::Delays,
-        one: "has a long election timer",
-        many: "have long election timers",
-        repair: "Shorten the election timeouts, or start an election by hand.",
-        has: |_, server| server.config.settings().election_timeout_max > PROMPT / 4,
-    },
-    OfServers {
-        gravity: Gravity::Hampers,
-        one: "has a slow disk",
-        many: "have slow disks",
-        repair: "Make the disk faster, or the election timeouts longer.",
-        has: |_, server| is_slow(server.disk.settings().write_max + server.disk.settings().sync_max, server),
-    },
-    OfServers {
-        gravity: Gravity::Hampers,
-        one: "has a disk that lies",
-        many: "have disks that lie",
-        repair: "Make the disk honest before a power failure loses its data.",
-        has: |_, server| server.disk.settings().lies,
-    },
-    OfServers {
-        gravity: Gravity::Hampers,
-        one: "has a wrong clock",
-        many: "have wrong clocks",
-        repair: "Correct the clock.",
-        has: |world, server| server.clock.drift_ppm() != 0 || server.clock.read(world.now()) < world.now(),
-    },
-    OfServers {
-        gravity: Gravity::Hampers,
-        one: "breaks a rule",
-        many: "break rules",
-        repair: "Turn the mistakes off.",
-        has: |_, server| !server.config.settings().mistakes.is_empty(),
-    },
-    OfServers {
-        gravity: Gravity::Hampers,
-        one: "has hardly any randomness in its timer",
-        many: "have hardly any randomness in their timers",
-        repair: "Widen the range of the election timeouts, so that votes don't split.",
-        has: |world, server| {
-            let settings = server.config.settings();
-            settings.election_timeout_max - settings.election_timeout_min < world.setup().link.latency_max
-        },
-    },
-];
-
-/// A fault of links other than a cut. Its words follow the name of one link, or their number.
-struct OfLinks {
-    gravity: Gravity,
-    one: &'static str,
-    many: &'static str,
-    repair: &'static str,
-    has: fn(&LinkView, &Server) -> bool,
-}
-
-const OF_LINKS: [OfLinks; 4] = [
-    OfLinks {
-        gravity: Gravity::Blocks,
-        one: "holds all messages",
-        many: "hold all messages",
-        repair: "Let the messages move again.",
-        has: |link, _| link.clogged,
-    },
-    OfLinks {
-        gravity: Gravity::Blocks,
-        one: "blocks some kinds of messages",
-        many: "block some kinds of messages",
-        repair: "Let all kinds of messages through.",
-        has: |link, _| link.filtered.iter().any(|class| NEEDED.contains(class)),
-    },
-    OfLinks {
-        gravity: Gravity::Hampers,
-        one: "loses messages",
-        many: "lose messages",
-        repair: "Lower the loss in the settings of the links.",
-        has: |link, _| link.settings.loss_ppm > 0,
-    },
-    OfLinks {
-        gravity: Gravity::Hampers,
-        one: "is slow",
-        many: "are slow",
-        repair: "Make the links faster, or the election timeouts longer.",
-        has: |link, receiver| {
-            let delay = if link.delayed.is_empty() { Duration::ZERO } else { link.delay };
-            link.settings.bytes_per_second.is_some() || is_slow(link.settings.latency_max + delay, receiver)
-        },
-    },
-];
-
-/// The messages that writes and elections need.
-const NEEDED: [PacketClass; 9] = [
-    PacketClass::Append,
-    PacketClass::AppendReply,
-    PacketClass::Heartbeat,
-    PacketClass::VoteRequest,
-    PacketClass::VoteReply,
-    PacketClass::PreVoteRequest,
-    PacketClass::PreVoteReply,
-    PacketClass::Snapshot,
-    PacketClass::SnapshotReply,
-];
-
-/// Whether a delay endangers an election, which needs two writes and two messages.
-fn is_slow(delay: Duration, server: &Server) -> bool {
-    delay * 4 > server.config.settings().election_timeout_min
-}
-
-/// Whether the server lacks entries that it has acknowledged to the leader. That leader never sends them again.
-fn has_lost_log(world: &World, server: &Server) -> bool {
-    let Some(leader) = world.leader().and_then(|id| world.node(id)) else { return false };
-    let Some(known) = leader.followers().iter().find(|follower| follower.id() == server.id) else { return false };
-
-    let durable = server.disk.durable();
-    let last = durable.entries.last().map_or(durable.base, |entry| entry.id);
-    let last = server.node().map_or(last, |node| node.log().last());
-    known.has_lost_data() || last.index < known.matched() && last.term <= leader.hard_state().term
 }
 
 /// Returns the servers that vote in the membership of the cluster, or in that of any leader.
@@ -278,7 +86,7 @@ fn remaining_after(world: &World, lost: &[NodeId]) -> Vec<Weakness> {
     let voters = voters(world);
     let servers = Vec::from_iter(world.servers().iter().filter(|server| voters.contains(&server.id)));
     let mut found: Vec<Weakness> = Vec::new();
-    for fault in &OF_SERVERS {
+    for fault in signs::of_servers() {
         // A server that is down for a graver reason is named once.
         let is_named = |id| fault.gravity == Gravity::Absent && found.iter().any(|known| known.servers.contains(&id));
         let weak = servers.iter().filter(|server| (fault.has)(world, server) && !is_named(server.id));
@@ -318,7 +126,7 @@ fn of_links(world: &World, running: &[&Server], lost: &[NodeId]) -> Vec<Weakness
     }
 
     let links = suspect_links(world);
-    for fault in &OF_LINKS {
+    for fault in signs::of_links() {
         let has = |link: &&LinkView| world.servers().iter().any(|to| to.id == link.to && (fault.has)(link, to));
         let all_weak = Vec::from_iter(links.iter().filter(has).map(|link| CutView { from: link.from, to: link.to }));
         let weak = between(running, &all_weak);
@@ -393,14 +201,14 @@ fn of_members(world: &World) -> Option<Weakness> {
 /// unreachable.
 #[must_use]
 pub fn status(world: &World) -> ClusterStatus {
-    let (mut status, links) = (world.status(), world.unusual_links());
+    let (mut status, links, signs) = (world.status(), world.unusual_links(), signs::of_servers());
     for (known, server) in status.servers.iter_mut().zip(world.servers()) {
         let blocks = |link: &LinkView| {
             let drops = |class| link.clogged || link.filtered.contains(&class);
             (Some(link.from), link.to) == (status.leader, server.id) && drops(PacketClass::Append)
                 || (link.from, Some(link.to)) == (server.id, status.leader) && drops(PacketClass::AppendReply)
         };
-        let is_broken = OF_SERVERS.iter().any(|fault| fault.gravity == Gravity::Blocks && (fault.has)(world, server));
+        let is_broken = signs.iter().any(|fault| fault.gravity == Gravity::Blocks && (fault.has)(world, server));
         known.reachable &= !is_broken && !links.iter().any(blocks);
     }
     status

@@ -12,13 +12,14 @@ use raftarium_core::{EntryId, NodeId};
 use serde::Serialize;
 
 use crate::model::address::ClientId;
-use crate::model::command::{Command, PacketAct, Timed};
+use crate::model::command::{Command, Timed};
+use crate::model::fault::{Fault, Turn};
 use crate::model::op::Op;
 use crate::model::request::{Answer, RequestStatus};
 use crate::model::setup::Setup;
 use crate::model::text::{commas, list};
 use crate::outlook::copies::Copies;
-use crate::story::is_fault;
+use crate::story::WELCOME;
 use crate::timeline::Timeline;
 
 /// After this many faults, the visitor has tried a crash, a split and one more idea, and gets the offer of an attack.
@@ -85,17 +86,17 @@ impl Dare {
 
         let mut offer = None;
         let (standing, lead, detail) = if copies.holders.is_empty() {
-            without_holders(&copies, commands)
+            without_holders(&copies, commands, world.setup())
         } else if commands.len() == 1 {
             let lead = format!("x=1 is saved on {}.", place(&copies, servers, "server"));
             (Standing::Invited, lead, "Now try to lose it with a crash or a split.".into())
         } else {
-            let attempts = &commands[commands.partition_point(|timed| timed.at < saved)..];
-            let faults = attempts.iter().filter(|timed| does_harm(&timed.command, world.setup())).count();
+            let attempts = attempts(&commands[commands.partition_point(|timed| timed.at < saved)..], world.setup());
+            let faults = attempts.iter().filter(|command| !changes_x(command)).count();
             offer = (faults >= FAULTS_BEFORE_OFFER).then_some("If one rule is missing, Raft does lose writes.");
 
             let lead = format!("x=1 is still on {}.", place(&copies, servers, "disk"));
-            (Standing::Kept, lead, last_attempt(attempts, faults, world.setup()))
+            (Standing::Kept, lead, last_attempt(&attempts, faults))
         };
         Some(Self { entry, holders: copies.holders, standing, lead, detail, offer })
     }
@@ -126,9 +127,8 @@ fn place(copies: &Copies, servers: usize, noun: &str) -> String {
 }
 
 /// Tells the result of the last fault or write to x. The words change only with a command, so that they can be read.
-fn last_attempt(attempts: &[Timed], faults: usize, setup: &Setup) -> String {
-    let mut commands = attempts.iter().map(|timed| &timed.command);
-    match commands.rfind(|command| changes_x(command) || does_harm(command, setup)) {
+fn last_attempt(attempts: &[&Command], faults: usize) -> String {
+    match attempts.last() {
         None => "Try to lose it with a crash or a split.".into(),
         Some(command) if changes_x(command) => "Changing x doesn’t erase this entry.".into(),
         Some(_) if faults >= FAULTS_BEFORE_OFFER => format!("It has survived {faults} faults."),
@@ -148,23 +148,29 @@ fn changes_x(command: &Command) -> bool {
     }
 }
 
-/// Whether a command is a fault. The same commands with the usual values end a fault, as in "Heal".
-fn does_harm(command: &Command, setup: &Setup) -> bool {
-    match command {
-        Command::SetLink { settings, .. } | Command::SetAllLinks { settings } => *settings != setup.link,
-        Command::SetDisk { settings, .. } => *settings != setup.disk,
-        Command::Filter { classes, .. } | Command::Delay { classes, .. } => !classes.is_empty(),
-        Command::Packet { act, .. } => *act != PacketAct::Release,
-        Command::SetClock { drift_ppm, .. } => *drift_ppm != 0,
-        Command::JumpClock { by_us, .. } => *by_us < 0,
-        Command::MakeMistakes { mistakes, .. } => !mistakes.is_empty(),
-        Command::Attack { .. } => true,
-        _ => is_fault(command),
+/// Returns the faults and the writes to x. The commands that give a new server the conditions of the others are no attempt.
+fn attempts<'a>(commands: &'a [Timed], setup: &Setup) -> Vec<&'a Command> {
+    let mut attempts = Vec::new();
+    let mut added = None;
+    for Timed { at, command } in commands {
+        if *command == Command::AddServer {
+            added = Some(*at);
+        }
+        let is_welcome = matches!(command, Command::Cut { .. } | Command::SetLink { .. })
+            && added.is_some_and(|added| at.since(added) <= WELCOME);
+        if changes_x(command) || begun_fault(command, setup).is_some() && !is_welcome {
+            attempts.push(command);
+        }
     }
+    attempts
+}
+
+fn begun_fault(command: &Command, setup: &Setup) -> Option<Fault> {
+    command.describe().fault(setup).filter(|(_, turn)| *turn == Turn::Begins).map(|(fault, _)| fault)
 }
 
 /// Returns the standing and both sentences when no readable disk is known to have the entry.
-fn without_holders(copies: &Copies, commands: &[Timed]) -> (Standing, String, String) {
+fn without_holders(copies: &Copies, commands: &[Timed], setup: &Setup) -> (Standing, String, String) {
     let (standing, lead) = if copies.has_doubtful_snapshot {
         (Standing::Unsure, "We can’t tell whether a snapshot still has x=1.")
     } else if copies.has_damaged_disk {
@@ -174,54 +180,51 @@ fn without_holders(copies: &Copies, commands: &[Timed]) -> (Standing, String, St
     } else {
         (Standing::Lost, "x=1 is lost.")
     };
-    (standing, lead.into(), broken_assumptions(commands))
+    (standing, lead.into(), broken_assumptions(commands, setup))
 }
 
-/// An assumption of Raft, and the words for a run that breaks it.
+/// The words for a run that breaks an assumption of Raft.
+#[derive(Clone, Copy)]
 struct Assumption {
-    is_broken_by: fn(&Command) -> bool,
     /// The sentence if no other assumption is broken.
     alone: &'static str,
     /// The words in a list of several.
     name: &'static str,
 }
 
-const ASSUMPTIONS: [Assumption; 5] = [
-    Assumption {
-        is_broken_by: |command| matches!(command, Command::Wipe { .. }),
-        alone: "Raft assumes that disks keep their data, but wiped disks don’t.",
-        name: "wiped disks",
-    },
-    Assumption {
-        is_broken_by: |command| matches!(command, Command::FlipBit { .. }),
-        alone: "Raft assumes that disks keep their data, but damaged disks don’t.",
-        name: "damaged disks",
-    },
-    Assumption {
-        is_broken_by: |command| matches!(command, Command::SetDisk { settings, .. } if settings.lies),
-        alone: "Raft assumes that disks keep what they confirm, but lying disks don’t.",
-        name: "lying disks",
-    },
-    Assumption {
-        is_broken_by: |command| match command {
-            Command::MakeMistakes { mistakes, .. } => !mistakes.is_empty(),
-            Command::Configure { settings, .. } => !settings.mistakes.is_empty(),
-            _ => false,
-        },
-        alone: "Raft needs all its rules, but you switched on a mistake.",
-        name: "a mistake in the rules",
-    },
-    Assumption {
-        is_broken_by: |command| matches!(command, Command::Attack { .. }),
-        alone: "Raft trusts each message, but an attacker has sent some.",
-        name: "an attacker",
-    },
-];
+/// Returns the assumption that a command breaks when it begins this fault. Raft is safe under all other faults.
+const fn assumption(fault: Fault, command: &Command) -> Option<Assumption> {
+    let (alone, name) = match fault {
+        Fault::Wipe => ("Raft assumes that disks keep their data, but wiped disks don’t.", "wiped disks"),
+        Fault::Damage => ("Raft assumes that disks keep their data, but damaged disks don’t.", "damaged disks"),
+        Fault::DiskSettings if matches!(command, Command::SetDisk { settings, .. } if settings.lies) => {
+            ("Raft assumes that disks keep what they confirm, but lying disks don’t.", "lying disks")
+        }
+        Fault::Mistakes => ("Raft needs all its rules, but you switched on a mistake.", "a mistake in the rules"),
+        Fault::Attack => ("Raft trusts each message, but an attacker has sent some.", "an attacker"),
+        Fault::Cut
+        | Fault::LinkSettings
+        | Fault::Clog
+        | Fault::Delay
+        | Fault::Filter
+        | Fault::Packet
+        | Fault::DiskSettings
+        | Fault::Drift
+        | Fault::ClockJump
+        | Fault::Crash
+        | Fault::Pause
+        | Fault::ComingCrash => return None,
+    };
+    Some(Assumption { alone, name })
+}
 
 /// Says which assumptions the commands have broken. Of several, it blames none alone, because each may have been needed.
-fn broken_assumptions(commands: &[Timed]) -> String {
-    let is_broken = |assumption: &&Assumption| commands.iter().any(|timed| (assumption.is_broken_by)(&timed.command));
-    let broken = Vec::from_iter(ASSUMPTIONS.iter().filter(is_broken));
+fn broken_assumptions(commands: &[Timed], setup: &Setup) -> String {
+    let broken_by = |fault: &Fault| {
+        let mut begun = commands.iter().filter(|timed| begun_fault(&timed.command, setup) == Some(*fault));
+        begun.find_map(|timed| assumption(*fault, &timed.command))
+    };
+    let broken = Vec::from_iter(Fault::ALL.iter().filter_map(broken_by));
     match broken[..] {
         [] => "We can’t tell why.".into(),
         [only] => only.alone.into(),

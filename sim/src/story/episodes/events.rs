@@ -12,10 +12,11 @@ use super::servers::Servers;
 use super::words::{Decided, Words, names};
 use crate::explanations::why::{Asks, Question, Thing};
 use crate::model::command::Command;
+use crate::model::fault::{Fault, Turn};
 use crate::model::reason::SNAPSHOT_RULE;
 use crate::model::trace::{LossReason, Record, TraceEvent};
 use crate::story::conditions::{meaning, span};
-use crate::story::{is_fault, is_new_server, is_restart, sentence_in};
+use crate::story::{is_new_server, is_restart, is_welcome, sentence_in};
 use crate::timeline::Timeline;
 
 /// A timeline puts each command of an action one microsecond after the previous one.
@@ -26,7 +27,13 @@ pub(super) struct Happening {
     record: Record,
     /// The leader of the latest term just before it.
     leader: Option<NodeId>,
-    /// The servers that crash, restart, pause or resume in this action.
+    /// The fault that its command begins or ends.
+    fault: Option<(Fault, Turn)>,
+    /// What happens to the processes of `servers`.
+    process: Option<Process>,
+    /// Whether its command only gives a new server the conditions of the others.
+    is_welcome: bool,
+    /// The servers that start, crash, restart, pause or resume in this action.
     pub(super) servers: Vec<NodeId>,
     /// Whether the same action has healed all links before these servers come back.
     heals_links: bool,
@@ -35,8 +42,9 @@ pub(super) struct Happening {
 }
 
 /// What happens to the process of a server.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Process {
+    Starts,
     Crashes,
     Restarts,
     Pauses,
@@ -60,40 +68,57 @@ pub(super) enum Effect {
 
 impl Happening {
     /// `None` if the record gets no sentence.
-    pub(super) fn of(record: &Record, servers: &Servers) -> Option<Self> {
-        is_episode(record).then(|| Self {
+    pub(super) fn of(record: &Record, servers: &Servers, timeline: &Timeline) -> Option<Self> {
+        if !is_episode(record) {
+            return None;
+        }
+
+        let (server, process) = process(record, timeline.records()).unzip();
+        Some(Self {
             record: record.clone(),
             leader: servers.leaders().pop(),
-            servers: Vec::from_iter(process(&record.what).map(|(server, _)| server)),
+            fault: match &record.what {
+                TraceEvent::Commanded(command) => command.describe().fault(timeline.setup()),
+                _ => None,
+            },
+            process,
+            is_welcome: is_welcome(record, timeline.records()),
+            servers: Vec::from_iter(server),
             heals_links: false,
             repeats: 0,
         })
     }
 
     /// `None` if it is neither a fault, a repair nor the end of a leader.
-    pub(super) const fn effect(&self) -> Option<Effect> {
-        let command = match &self.record.what {
+    pub(super) fn effect(&self) -> Option<Effect> {
+        match &self.record.what {
             TraceEvent::Crashed { .. } | TraceEvent::DiskFull { .. } => return Some(Effect::Loss),
             TraceEvent::Started { .. } => return Some(Effect::Return),
             TraceEvent::Node { event: Event::SteppedDown { .. }, .. } => return Some(Effect::StepDown),
             TraceEvent::Node { event: Event::PeerLostData { .. }, .. } => return Some(Effect::Distrust),
-            TraceEvent::Commanded(command) => command,
-            _ => return None,
-        };
-
-        match command {
-            Command::Partition { .. }
-            | Command::Isolate { .. }
-            | Command::Cut { .. }
-            | Command::Clog { .. }
-            | Command::Pause { .. } => Some(Effect::Loss),
-            Command::Heal { .. } | Command::HealAll | Command::Unclog { .. } | Command::Resume { .. } => {
-                Some(Effect::Return)
+            TraceEvent::Commanded(Command::SetDisk { settings, .. }) if !settings.takes_writes() => {
+                return Some(Effect::Loss);
             }
-            Command::SetDisk { settings, .. } if !settings.takes_writes() => Some(Effect::Loss),
-            _ if is_fault(command) => Some(Effect::Uncounted),
-            _ => None,
+            _ => {}
         }
+
+        let (fault, turn) = self.fault?;
+        Some(match fault {
+            Fault::Cut | Fault::Clog | Fault::Crash | Fault::Pause if turn == Turn::Ends => Effect::Return,
+            Fault::Cut | Fault::Clog | Fault::Crash | Fault::Pause => Effect::Loss,
+            Fault::LinkSettings
+            | Fault::Delay
+            | Fault::Filter
+            | Fault::Packet
+            | Fault::Attack
+            | Fault::Wipe
+            | Fault::Damage
+            | Fault::DiskSettings
+            | Fault::Drift
+            | Fault::ClockJump
+            | Fault::ComingCrash
+            | Fault::Mistakes => Effect::Uncounted,
+        })
     }
 
     /// Whether it comes from outside of Raft.
@@ -118,7 +143,7 @@ impl Happening {
 
     /// Whether this server crashes in it.
     pub(super) fn crashes(&self, server: NodeId) -> bool {
-        self.process() == Some(Process::Crashes) && self.servers.contains(&server)
+        self.process == Some(Process::Crashes) && self.servers.contains(&server)
     }
 
     /// Returns the leader, if it crashes in this happening.
@@ -126,12 +151,8 @@ impl Happening {
         self.leader.filter(|leader| self.crashes(*leader))
     }
 
-    fn process(&self) -> Option<Process> {
-        process(&self.record.what).map(|(_, process)| process)
-    }
-
     /// Makes this sentence tell `next` as well, if that belongs to the same action: it does the same to another server or link,
-    /// it brings a server back after all links were healed, or it is the stop after a full disk.
+    /// it brings a server back after all links were healed, it prepares a new server, or it is the stop after a full disk.
     pub(super) fn absorbs(&mut self, next: &Self) -> bool {
         if next.record.at.since(self.record.at) > SAME_ACTION {
             return false;
@@ -139,12 +160,16 @@ impl Happening {
 
         match (&self.record.what, &next.record.what) {
             (TraceEvent::DiskFull { server }, TraceEvent::Crashed { server: crashed, .. }) => return server == crashed,
+            _ if self.process == Some(Process::Starts) && next.is_welcome => {
+                self.record.at = next.record.at;
+                return true;
+            }
             (TraceEvent::Commanded(Command::HealAll), _)
-                if matches!(next.process(), Some(Process::Restarts | Process::Resumes)) =>
+                if matches!(next.process, Some(Process::Restarts | Process::Resumes)) =>
             {
                 self.heals_links = true;
             }
-            _ if self.process().is_some() && self.process() == next.process() => {}
+            _ if self.process.is_some() && self.process == next.process => {}
             (TraceEvent::Commanded(first), TraceEvent::Commanded(second)) if does_the_same(first, second) => {
                 self.repeats += 1;
                 self.record.at = next.record.at;
@@ -153,16 +178,15 @@ impl Happening {
             _ => return false,
         }
 
-        self.record = next.record.clone();
+        (self.record, self.fault, self.process) = (next.record.clone(), next.fault, next.process);
         self.servers.extend(&next.servers);
         self.servers.sort_unstable();
         true
     }
 
     /// Returns the server that starts for the first time, if that is what happens.
-    pub(super) fn new_server(&self, timeline: &Timeline) -> Option<NodeId> {
-        let TraceEvent::Started { server, .. } = self.record.what else { return None };
-        is_new_server(&self.record, timeline.records()).then_some(server)
+    pub(super) fn new_server(&self) -> Option<NodeId> {
+        self.servers.last().copied().filter(|_| self.process == Some(Process::Starts))
     }
 
     pub(super) fn words(&self, timeline: &Timeline) -> Words {
@@ -198,7 +222,7 @@ impl Happening {
     }
 
     fn text(&self, timeline: &Timeline) -> String {
-        if let Some(process) = self.process().filter(|_| self.servers.len() > 1 || self.heals_links) {
+        if let Some(process) = self.process.filter(|_| self.servers.len() > 1 || self.heals_links) {
             let does = process.verb(self.servers.len());
             let first = if self.heals_links { "All links are healed and " } else { "" };
             return format!("{first}{} {does}.", names(&self.servers));
@@ -308,9 +332,10 @@ fn does_the_same(first: &Command, second: &Command) -> bool {
 }
 
 /// Returns the server whose process stops or goes on in this event.
-const fn process(what: &TraceEvent) -> Option<(NodeId, Process)> {
-    Some(match *what {
+fn process(record: &Record, records: &[Record]) -> Option<(NodeId, Process)> {
+    Some(match record.what {
         TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => (server, Process::Crashes),
+        TraceEvent::Started { server, .. } if is_new_server(record, records) => (server, Process::Starts),
         TraceEvent::Started { server, .. } => (server, Process::Restarts),
         TraceEvent::Commanded(Command::Pause { server }) => (server, Process::Pauses),
         TraceEvent::Commanded(Command::Resume { server }) => (server, Process::Resumes),
@@ -322,6 +347,7 @@ impl Process {
     /// Returns the verb for this many servers.
     const fn verb(self, servers: usize) -> &'static str {
         let (one, several) = match self {
+            Self::Starts => ("starts with an empty disk", "start with empty disks"),
             Self::Crashes => ("crashes", "crash"),
             Self::Restarts => ("restarts", "restart"),
             Self::Pauses => ("is paused", "are paused"),

@@ -323,7 +323,7 @@ impl<'a> HeadlineWriter<'a> {
         let (verdict, goal) = (standing.verdict(), standing.goal());
 
         // The large sentence tells the two changes that matter most.
-        let line = match (effect, verdict) {
+        let line = match (effect, &verdict) {
             (Effect::Uncounted, WriteProspect::Open) if standing.is_enough() => return line,
             (Effect::Distrust, _) if standing.is_enough() => return line,
             (Effect::Loss, WriteProspect::Nowhere) => line.with_clause(format!("and no {goal} is left")),
@@ -333,14 +333,14 @@ impl<'a> HeadlineWriter<'a> {
             }
             _ => line,
         };
-        line.with_further(standing.sentence(verdict))
+        line.with_further(standing.sentence(&verdict))
     }
 
     /// Adds whether writes can commit, if an episode that seems to lead nowhere leaves that open.
     fn with_standing(&self, line: Line, running: Running<'_>) -> Line {
         match running {
             Running::Election(_) if self.is_hopeless(Choice::Running(running)) => match Standing::of(self.reach) {
-                Some(standing) => line.with_further(standing.sentence(standing.verdict())),
+                Some(standing) => line.with_further(standing.sentence(&standing.verdict())),
                 None => line,
             },
             Running::Election(_) => self.with_warning(line),

@@ -88,11 +88,18 @@ impl Meter {
 
     /// Returns a row for each of two candidates, or else for each group of voters. A row has a name if there are two.
     #[must_use]
-    pub fn rows(&self) -> Vec<(Option<&str>, &Group)> {
+    pub fn rows(&self) -> Vec<(Option<String>, &Group)> {
         if self.rival.is_none() {
-            return self.named_groups();
+            return self.named_groups().into_iter().map(|(name, group)| (name.map(String::from), group)).collect();
         }
-        self.candidates().into_iter().map(|candidate| (Some(candidate.label.as_str()), &candidate.groups[0])).collect()
+        self.candidates().into_iter().filter_map(Self::deciding_row).collect()
+    }
+
+    /// Returns the group in which a candidate lacks the most votes. In the other group, a loser can have a majority.
+    fn deciding_row(&self) -> Option<(Option<String>, &Group)> {
+        let lacks = |group: &Group| group.needed.saturating_sub(group.counted.len());
+        let (name, group) = self.named_groups().into_iter().max_by_key(|(_, group)| lacks(group))?;
+        Some((Some(name.map_or_else(|| self.label.clone(), |name| format!("{name} {}", self.label))), group))
     }
 
     /// Returns the meter and its rival, in an order that stays when the other candidate gets ahead.

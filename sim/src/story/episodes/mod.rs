@@ -13,6 +13,7 @@
 mod beat;
 mod campaign;
 mod catch_up;
+mod doubt;
 mod election;
 mod ended;
 mod events;

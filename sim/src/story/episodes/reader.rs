@@ -79,7 +79,7 @@ impl Reader {
 
     fn read(&mut self, record: &Record, timeline: &Timeline) {
         // These three need the servers as they were before the record.
-        if let Some(happening) = Happening::of(record, &self.servers) {
+        if let Some(happening) = Happening::of(record, &self.servers, timeline) {
             if let Some(leader) = happening.crashed_leader() {
                 self.terms.crash = Some(LeaderCrash { leader, at: record.at, restart: None });
             }
@@ -91,11 +91,11 @@ impl Reader {
             }
         }
         if let TraceEvent::Node { server, event: Event::MembershipChanged { membership } } = &record.what {
-            self.begin_change(*server, membership, record, timeline);
+            self.begin_change(*server, membership, record);
         }
         self.repairs.read(record, &self.servers, timeline);
 
-        self.servers.read(&record.what);
+        self.servers.read(&record.what, timeline.setup());
         self.terms.read(record, &self.servers, timeline, &mut self.ended);
         self.follow_change(record, timeline);
         // The requests of a preparation only fill the logs, so a late answer is no news either.
@@ -125,12 +125,12 @@ impl Reader {
         (self.terms.losses, self.terms.crash, self.last_fault) = (0, None, RecordId(0));
     }
 
-    fn begin_change(&mut self, leader: NodeId, after: &Membership, record: &Record, timeline: &Timeline) {
+    fn begin_change(&mut self, leader: NodeId, after: &Membership, record: &Record) {
         let Some(term) = self.servers.leads(leader) else { return };
 
         // The start of a new server is part of the change that follows it.
         self.ended.take_last(
-            &|end| matches!(end, EpisodeEnd::Happened(start) if start.new_server(timeline).is_some_and(|new| after.has(new))),
+            &|end| matches!(end, EpisodeEnd::Happened(start) if start.new_server().is_some_and(|new| after.has(new))),
         );
 
         self.last_fault = record.id;

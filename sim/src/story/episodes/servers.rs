@@ -1,21 +1,20 @@
-//! The facts about each server that the trace tells: its role, its members, its rules and the end of its log.
+//! The facts about each server that the trace tells: its role, its members, its rules, its timers and the end of its log.
 
 use alloc::vec::Vec;
+use core::time::Duration;
 
 use raftarium_core::{Event, LogIndex, Membership, Mistakes, NodeId, Settings, Term};
 
 use crate::model::command::Command;
 use crate::model::disk::DiskSettings;
+use crate::model::fault::{Concern, Fault, Turn};
 use crate::model::link::LinkSettings;
 use crate::model::manual::Handover;
 use crate::model::order::Order;
+use crate::model::setup::Setup;
 use crate::model::trace::TraceEvent;
 use crate::timeline::Timeline;
 use crate::world::World;
-use crate::world::view::LinkView;
-
-/// With a higher loss of messages, elections and commits can take very long.
-const LOSS_PPM_MAX: u32 = 200_000;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Servers {
@@ -23,7 +22,7 @@ pub(super) struct Servers {
     /// The settings, the links and the disks of the setup. A run from a whiteboard has the settings of its handover.
     pub(super) usual: Settings,
     pub(super) usual_link: LinkSettings,
-    usual_disk: DiskSettings,
+    pub(super) usual_disk: DiskSettings,
     /// Whether the run is the recording of real servers.
     pub(super) is_recorded: bool,
 }
@@ -39,12 +38,42 @@ struct TrackedServer {
     successor: Option<NodeId>,
     /// The rules that a command has given the server, in place of the rules of the setup.
     mistakes: Option<Mistakes>,
-    /// Whether a command has done something to the server that no view shows, such as wiping its disk.
-    has_hidden_fault: bool,
+    /// The faults that commands have done to the server, and that no view shows.
+    hidden_faults: Vec<Fault>,
+    /// The timers with which the server runs, if a command has replaced those of the setup.
+    timers: Option<Timers>,
+    /// The timers that the server will have after its next start.
+    stored_timers: Option<Timers>,
+    is_paused: bool,
     /// The followers whose copies this leader no longer counts, because they have lost entries.
     distrusted: Vec<NodeId>,
     /// Whether the server was told of its removal. It then starts no elections until it restarts.
     knows_removal: bool,
+}
+
+/// The settings that decide when a server sends heartbeats and starts elections.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Timers {
+    pub(super) heartbeat: Duration,
+    pub(super) timeout_min: Duration,
+    pub(super) timeout_max: Duration,
+    leases: bool,
+}
+
+impl Timers {
+    const fn of(settings: &Settings) -> Self {
+        Self {
+            heartbeat: settings.heartbeat_interval,
+            timeout_min: settings.election_timeout_min,
+            timeout_max: settings.election_timeout_max,
+            leases: settings.leases,
+        }
+    }
+
+    /// Whether a running server refuses to change to these timers, because its leases rely on the present ones.
+    fn need_restart_for(self, new: Self) -> bool {
+        self.leases != new.leases || self.leases && self.timeout_min != new.timeout_min
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -71,7 +100,7 @@ impl Servers {
         let first = timeline.records().first().map(|record| record.at);
         for timed in timeline.commands().iter().take_while(|timed| Some(timed.at) < first) {
             if timeline.world().check_names(&timed.command).is_ok() {
-                servers.read_command(&timed.command);
+                servers.read_command(&timed.command, setup);
             }
         }
         servers
@@ -98,62 +127,65 @@ impl Servers {
             .collect()
     }
 
-    pub(super) fn read(&mut self, what: &TraceEvent) {
+    pub(super) fn read(&mut self, what: &TraceEvent, setup: &Setup) {
         match what {
             TraceEvent::Started { server, last, .. } => self.get_mut(*server).start(*last),
-            TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => self.get_mut(*server).leads = None,
-            TraceEvent::Commanded(command) => self.read_command(command),
+            TraceEvent::Crashed { server, .. } | TraceEvent::DiskFull { server } => self.get_mut(*server).stop(),
+            TraceEvent::Commanded(command) => self.read_command(command, setup),
             TraceEvent::Node { server, event } => self.get_mut(*server).read(event),
             _ => {}
         }
     }
 
-    fn read_command(&mut self, command: &Command) {
+    fn read_command(&mut self, command: &Command, setup: &Setup) {
         match *command {
             Command::MakeMistakes { server, mistakes } => self.get_mut(server).mistakes = Some(mistakes),
-            Command::Configure { server, ref settings } => {
-                self.get_mut(server).mistakes = Some(settings.mistakes);
-                self.get_mut(server).has_hidden_fault |= !self.suits(settings, self.usual_link);
-            }
-            Command::Wipe { server } => {
-                self.get_mut(server).last = LogIndex::ZERO;
-                self.get_mut(server).has_hidden_fault = true;
-            }
-            Command::FlipBit { server, .. }
-            | Command::CrashAfter { server, .. }
-            | Command::Attack { to: server, .. } => {
-                self.get_mut(server).has_hidden_fault = true;
-            }
+            Command::Configure { server, ref settings } => self.configure(server, settings),
             _ => {}
+        }
+
+        let description = command.describe();
+        let (Concern::Server(server) | Concern::Link { to: server, .. }) = description.concern else { return };
+        let Some((fault, turn)) = description.fault(setup) else { return };
+        let server = self.get_mut(server);
+        match fault {
+            Fault::Wipe => {
+                server.last = LogIndex::ZERO;
+                server.hide(fault);
+            }
+            Fault::Damage | Fault::ComingCrash | Fault::Attack => server.hide(fault),
+            Fault::Pause => server.is_paused = turn == Turn::Begins,
+            // The view shows these faults, or they are over at once.
+            Fault::Cut
+            | Fault::LinkSettings
+            | Fault::Clog
+            | Fault::Delay
+            | Fault::Filter
+            | Fault::Packet
+            | Fault::DiskSettings
+            | Fault::Drift
+            | Fault::ClockJump
+            | Fault::Crash
+            | Fault::Mistakes => {}
         }
     }
 
-    /// Whether the timeouts leave time for a heartbeat and for an election, with such links and the usual disks (§5.6).
-    fn suits(&self, settings: &Settings, link: LinkSettings) -> bool {
-        let disk = self.usual_disk;
-        let round_trip = (link.latency_max + disk.write_max + disk.sync_max) * 2;
-
-        link.loss_ppm <= LOSS_PPM_MAX
-            && !(disk.lies || disk.stalled || disk.full)
-            && settings.heartbeat_interval + round_trip < settings.election_timeout_min
-            && settings.election_timeout_min + round_trip < settings.election_timeout_max
+    fn configure(&mut self, id: NodeId, settings: &Settings) {
+        let (running, new) = (self.timers(id), Timers::of(settings));
+        let server = self.get_mut(id);
+        (server.mistakes, server.stored_timers) = (Some(settings.mistakes), Some(new));
+        if !server.is_paused && !running.need_restart_for(new) {
+            server.timers = Some(new);
+        }
     }
 
-    /// Whether the timeouts of the setup suit its links and disks.
-    pub(super) fn have_sound_setup(&self) -> bool {
-        self.suits(&self.usual, self.usual_link)
+    pub(super) fn timers(&self, server: NodeId) -> Timers {
+        self.get(server).and_then(|server| server.timers).unwrap_or_else(|| Timers::of(&self.usual))
     }
 
-    /// Whether a server does its part, as far as that depends on earlier commands.
-    pub(super) fn is_sound(&self, server: NodeId) -> bool {
-        !self.get(server).is_some_and(|server| server.has_hidden_fault)
-    }
-
-    /// Whether a link is good enough for heartbeats and elections, although it differs from the setup.
-    pub(super) fn is_sound_link(&self, link: &LinkView) -> bool {
-        let limits = |it: LinkSettings| (it.bytes_per_second, it.queue_bytes_max);
-        let passes_all = !link.clogged && link.filtered.is_empty() && link.delayed.is_empty();
-        passes_all && limits(link.settings) == limits(self.usual_link) && self.suits(&self.usual, link.settings)
+    /// Whether an earlier command has given a server a fault that no view shows.
+    pub(super) fn has_hidden(&self, server: NodeId, fault: Fault) -> bool {
+        self.get(server).is_some_and(|server| server.hidden_faults.contains(&fault))
     }
 
     pub(super) fn distrusts(&self, leader: NodeId, follower: NodeId) -> bool {
@@ -162,10 +194,6 @@ impl Servers {
 
     pub(super) fn knows_removal(&self, server: NodeId) -> bool {
         self.get(server).is_some_and(|server| server.knows_removal)
-    }
-
-    pub(super) fn is_usual_disk(&self, disk: DiskSettings) -> bool {
-        disk == self.usual_disk
     }
 
     /// Whether all servers follow the same rules, which differ from Raft at most in their quorums.
@@ -259,7 +287,18 @@ impl TrackedServer {
 
     fn start(&mut self, last: LogIndex) {
         self.memberships.retain(|members| members.since <= last);
-        (self.last, self.knows_removal) = (last, false);
+        (self.last, self.knows_removal, self.timers) = (last, false, self.stored_timers);
+    }
+
+    fn stop(&mut self) {
+        (self.leads, self.is_paused) = (None, false);
+        self.hidden_faults.retain(|fault| *fault != Fault::ComingCrash);
+    }
+
+    fn hide(&mut self, fault: Fault) {
+        if !self.hidden_faults.contains(&fault) {
+            self.hidden_faults.push(fault);
+        }
     }
 }
 

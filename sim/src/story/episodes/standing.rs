@@ -9,6 +9,7 @@ use alloc::string::String;
 
 use raftarium_core::{Membership, NodeId, Role, Term};
 
+use super::doubt::{Flaw, Voters};
 use super::meter::{Counts, Meter};
 use super::reach::{Reach, works};
 use crate::model::order::Order;
@@ -28,7 +29,7 @@ pub(super) struct Standing<'a> {
 }
 
 /// What the count proves about a new write.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 pub(super) enum WriteProspect {
     /// It commits, although it may have to wait for an election.
     Commits,
@@ -38,37 +39,10 @@ pub(super) enum WriteProspect {
     Nowhere,
     /// This leader has enough voters, but it can't apply the write without its own disk.
     Unanswered,
-    /// There are enough voters, but a fault may stop writes all the same.
-    Doubtful(Doubt),
+    /// There are enough voters, but the fault or the setting with this name may stop writes all the same.
+    Doubtful(String),
     /// The count doesn't decide.
     Open,
-}
-
-/// A fault that can stop writes, although there are enough voters.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Doubt {
-    Setup,
-    Quorums,
-    Links,
-    Disks,
-    Servers,
-    Members,
-    /// This server hears no leader, but its requests for votes arrive.
-    Disturber(NodeId),
-}
-
-impl Doubt {
-    fn subject(self) -> String {
-        match self {
-            Self::Setup => "the settings".into(),
-            Self::Quorums => "the larger quorum of a commit".into(),
-            Self::Links => "faulty links".into(),
-            Self::Disks => "faulty disks".into(),
-            Self::Servers => "faulty servers".into(),
-            Self::Members => "an unfinished change of the members".into(),
-            Self::Disturber(server) => format!("{server}’s elections"),
-        }
-    }
 }
 
 impl<'a> Standing<'a> {
@@ -123,7 +97,7 @@ impl<'a> Standing<'a> {
     }
 
     /// The run waits for the reader, so the sentences that an election follows are short, and leave the count to the meter.
-    pub(super) fn sentence(&self, verdict: WriteProspect) -> String {
+    pub(super) fn sentence(&self, verdict: &WriteProspect) -> String {
         let (id, count, goal) = (self.counter.id, &self.reached, self.goal());
         let subject = if self.leads { format!("{id} reaches") } else { "The largest group has".into() };
         let restriction = self.reach.restriction(self.counter);
@@ -138,9 +112,7 @@ impl<'a> Standing<'a> {
             }
             WriteProspect::Nowhere => format!("{subject} only {count} voters{restriction}, so no write can commit."),
             WriteProspect::Unanswered => format!("{id} can’t write to its disk, so it answers no write."),
-            WriteProspect::Doubtful(doubt) => {
-                format!("{subject} {count} voters, but {} may stop writes.", doubt.subject())
-            }
+            WriteProspect::Doubtful(cause) => format!("{subject} {count} voters, but {cause} may stop writes."),
             WriteProspect::Open if count.is_enough() => format!("{subject} {count} voters, which is a {goal}."),
             WriteProspect::Open => format!("{subject} only {count} voters{restriction}, which is no {goal}."),
         }
@@ -154,7 +126,7 @@ impl<'a> Standing<'a> {
             WriteProspect::Nowhere | WriteProspect::Unanswered | WriteProspect::Doubtful(_) => true,
             WriteProspect::Open => !self.leads && !self.is_enough(),
         };
-        is_bad.then(|| self.sentence(verdict))
+        is_bad.then(|| self.sentence(&verdict))
     }
 
     pub(super) fn verdict(&self) -> WriteProspect {
@@ -182,15 +154,19 @@ impl<'a> Standing<'a> {
         }
         if !self.has_both_quorums(&|id| self.is_counted(id)) {
             // A leader can go on committing as long as it stays. A group without one would win its election in vain.
-            let doubt = if self.leads { self.disturber() } else { Some(Doubt::Quorums) };
+            let doubt = if self.leads { self.disturber() } else { Some("the larger quorum of a commit".into()) };
             return doubt.map_or(WriteProspect::Open, WriteProspect::Doubtful);
         }
-        if let Some(doubt) = self.doubt() {
+
+        let leader = self.has_lasting_leader().then_some(self.counter.id);
+        let voters = Voters { reach: self.reach, ids: &self.reached.servers, leader };
+        let flaws = voters.flaws();
+        if let Some(doubt) = self.doubt(voters, &flaws) {
             return WriteProspect::Doubtful(doubt);
         }
 
-        // The majority doesn't need its faulty servers, but nothing is certain after a wiped disk or a forged message.
-        if self.group().all(|it| self.reach.servers.is_sound(it.id)) {
+        // The majority doesn't need its flawed servers, but nothing is certain after a wiped disk or a forged message.
+        if flaws.iter().all(|(_, flaw)| flaw.only_hinders_its_server()) {
             WriteProspect::Commits
         } else {
             WriteProspect::Open
@@ -210,40 +186,31 @@ impl<'a> Standing<'a> {
         self.leads && self.group().all(|server| server.term <= self.counter.term)
     }
 
-    /// Returns a fault that may keep the counted voters from committing.
-    fn doubt(&self) -> Option<Doubt> {
-        let Self { reach, counter, .. } = *self;
-        let is_lasting = self.has_lasting_leader();
-
-        // A leader that stays needs only its own links. In an election, any voter may be the only one that can win.
-        let is_needed = |from, to| match is_lasting {
-            true => from == counter.id && self.is_counted(to) || to == counter.id && self.is_counted(from),
-            false => self.is_counted(from) && self.is_counted(to),
-        };
-        let mut faulty_links = reach.view.links.iter().filter(|link| !reach.servers.is_sound_link(link));
-        let mut cuts = reach.view.cuts.iter();
-        let has_usual_disk = |id| reach.server(id).is_some_and(|it| reach.servers.is_usual_disk(it.disk));
-
-        if !reach.servers.have_sound_setup() {
-            Some(Doubt::Setup)
-        } else if faulty_links.any(|it| is_needed(it.from, it.to)) || cuts.any(|it| is_needed(it.from, it.to)) {
-            Some(Doubt::Links)
-        } else if !has_usual_disk(counter.id) || !self.has_both_quorums(&|id| self.is_counted(id) && has_usual_disk(id))
-        {
-            Some(Doubt::Disks)
-        } else if self.group().any(|it| it.clock.drift_ppm != 0)
-            || !self.has_both_quorums(&|id| self.is_counted(id) && reach.servers.is_sound(id))
-        {
-            Some(Doubt::Servers)
-        } else if !is_lasting && self.group().any(|it| reach.members.of(it) != self.members) {
-            Some(Doubt::Members)
-        } else {
-            self.disturber()
+    /// Names a fault or a setting that may keep the counted voters from committing.
+    fn doubt(&self, voters: Voters<'_>, flaws: &[(NodeId, Flaw)]) -> Option<String> {
+        if let Some(links) = voters.doubt_about_links() {
+            return Some(links);
         }
+
+        // The counting server needs its own disk, and a single wrong clock can start one election after another.
+        let is_decisive = |(id, flaw): &&(NodeId, Flaw)| {
+            *flaw == Flaw::WrongClock || *id == self.counter.id && flaw.only_hinders_its_server()
+        };
+        let has_quorums = self.has_both_quorums(&|id| self.is_counted(id) && flaws.iter().all(|(it, _)| *it != id));
+        if let Some((_, flaw)) = flaws.iter().find(is_decisive).or(flaws.first().filter(|_| !has_quorums)) {
+            return Some(voters.name(*flaw, flaws));
+        }
+
+        if voters.leader.is_none() && self.group().any(|it| self.reach.members.of(it) != self.members) {
+            return Some("an unfinished change of the members".into());
+        }
+        self.disturber()
     }
 
-    fn disturber(&self) -> Option<Doubt> {
-        self.reach.view.servers.iter().find(|other| self.is_disturbed_by(other)).map(|other| Doubt::Disturber(other.id))
+    /// Names the elections of a server that hears no leader, while its requests for votes arrive.
+    fn disturber(&self) -> Option<String> {
+        let disturber = self.reach.view.servers.iter().find(|other| self.is_disturbed_by(other))?;
+        Some(format!("{}’s elections", disturber.id))
     }
 
     /// Whether a server outside the group hears no heartbeats, while its own messages arrive. Its higher terms then depose every

@@ -5,10 +5,11 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use raftarium_sim::core::{Event, Instant, LogIndex, NodeId, Role, Term};
+use raftarium_sim::fault::{Fault, Turn};
 use raftarium_sim::outlook::writes;
-use raftarium_sim::story::{command_label, is_new_server, is_restart, list};
+use raftarium_sim::story::{command_label, is_new_server, is_restart, is_welcome, list};
 use raftarium_sim::why::Asks;
-use raftarium_sim::{Command, Order, PacketAct, Record, RecordId, Setup, TraceEvent};
+use raftarium_sim::{Command, Order, Record, RecordId, Setup, TraceEvent};
 
 use crate::facts::chronicle::{Chronicle, Leader, Note, Tone};
 use crate::facts::lives::Lives;
@@ -92,7 +93,7 @@ impl Digest {
                 continue;
             }
 
-            let kind = self.mark(record);
+            let kind = self.mark(record).filter(|_| !is_welcome(record, all));
             self.tell(record, kind, all);
             if let Some((server, asks)) = first(record)
                 && !self.has_done(server, asks, record.id.0)
@@ -201,50 +202,11 @@ impl Digest {
     /// Returns the mark of a command that injects or heals a fault. Other commands have no mark, but their effects can
     /// have one.
     fn mark_of(&self, command: &Command) -> Option<MarkKind> {
-        let Setup { link, disk, .. } = &*self.setup;
-        let mends = match command {
-            Command::Cut { .. }
-            | Command::Partition { .. }
-            | Command::Isolate { .. }
-            | Command::Clog { .. }
-            | Command::Pause { .. }
-            | Command::Wipe { .. }
-            | Command::FlipBit { .. }
-            | Command::JumpClock { .. }
-            | Command::Attack { .. } => false,
-            Command::Heal { .. } | Command::HealAll | Command::Unclog { .. } | Command::Resume { .. } => true,
-            Command::SetLink { settings, .. } | Command::SetAllLinks { settings } => settings == link,
-            Command::Filter { classes, .. } | Command::Delay { classes, .. } => classes.is_empty(),
-            Command::SetDisk { settings, .. } => settings == disk,
-            Command::SetClock { drift_ppm, .. } => *drift_ppm == 0,
-            Command::MakeMistakes { mistakes, .. } => mistakes.is_empty(),
-            Command::Packet {
-                act: PacketAct::Drop | PacketAct::Double | PacketAct::Hold | PacketAct::Delay(_),
-                ..
-            } => false,
-            Command::Packet { act: PacketAct::Release | PacketAct::Deliver, .. }
-            | Command::Crash { .. }
-            | Command::Restart { .. }
-            | Command::TimeOut { .. }
-            | Command::Request { .. }
-            | Command::Requests { .. }
-            | Command::Enqueue { .. }
-            | Command::GiveUp { .. }
-            | Command::Kill { .. }
-            | Command::CrashAfter { .. }
-            | Command::Configure { .. }
-            | Command::SetRetries { .. }
-            | Command::AddServer
-            | Command::ChangeMembership { .. }
-            | Command::LeaveJoint { .. }
-            | Command::Transfer { .. }
-            | Command::ForgetLeader { .. }
-            | Command::Compact { .. }
-            | Command::RequestSnapshot { .. }
-            | Command::Protect { .. }
-            | Command::ChangeLocally { .. } => return None,
-        };
-        Some(if mends { MarkKind::Mend } else { MarkKind::Fault })
+        match command.describe().fault(&self.setup)? {
+            (Fault::Crash | Fault::ComingCrash, _) | (Fault::Packet, Turn::Ends | Turn::BeginsOrEnds) => None,
+            (_, Turn::Ends) => Some(MarkKind::Mend),
+            (_, Turn::Begins | Turn::BeginsOrEnds) => Some(MarkKind::Fault),
+        }
     }
 
     /// Returns the index of the last commit mark.
@@ -266,6 +228,7 @@ fn together(record: &Record, all: &[Record], [one, several]: [&str; 2]) -> Strin
     let mut servers = Vec::new();
     for other in in_action.filter(|other| discriminant(&other.what) == discriminant(&record.what)) {
         if let TraceEvent::Crashed { server, .. } | TraceEvent::Started { server, .. } = other.what
+            && !is_new_server(other, all)
             && (is_restart(other) || matches!(other.what, TraceEvent::Crashed { .. }))
         {
             servers.push(server);

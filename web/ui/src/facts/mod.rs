@@ -13,6 +13,7 @@ pub(crate) mod jump;
 pub(crate) mod lives;
 pub(crate) mod mistaken;
 pub(crate) mod names;
+pub(crate) mod newcomer;
 pub(crate) mod numbering;
 pub(crate) mod parting;
 pub(crate) mod pointed;

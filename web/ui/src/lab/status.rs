@@ -3,6 +3,7 @@
 //! Its panel has the details of both answers, and the search for the causes of a failure.
 
 use raftarium_sim::core::Instant;
+use raftarium_sim::panel::clients::Tracker;
 use raftarium_sim::{Check, Rule, TraceHash, View};
 use yew::prelude::*;
 
@@ -12,7 +13,7 @@ use crate::lab::time_link::time_link;
 use crate::lab::tools::operate::calculate::Calculate;
 use crate::lab::tools::operate::task::CalculationKind;
 use crate::state::panels::Tool;
-use crate::state::{Dispatch, PanelAction, on, use_dispatch};
+use crate::state::{Dispatch, PanelAction, latest, on, use_dispatch};
 use crate::widgets::count;
 use crate::widgets::drop::{drop_down, drop_item};
 
@@ -43,6 +44,15 @@ impl Checked {
             |check: &Check| RuleResult { rule: check.rule, broken: broken(check.rule), undecided: check.undecided };
         Self { moment: view.hash, rules: view.checks.iter().map(one).collect() }
     }
+
+    /// Returns the results together with a wrong answer that only the search of the panel Clients has found.
+    fn with_wrong_answer(&self, at: Option<Instant>) -> Vec<RuleResult> {
+        let mut rules = self.rules.clone();
+        for result in rules.iter_mut().filter(|result| result.rule == Rule::Linearizability) {
+            result.broken = result.broken.or(at);
+        }
+        rules
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -57,7 +67,10 @@ pub(crate) struct Props {
 pub(crate) fn Status(Props { rules: checked, run }: &Props) -> Html {
     let margin = use_margin();
     let margin = margin.as_deref();
-    let Summary { mark, words } = Summary::of(&checked.rules);
+    let clients = use_mut_ref(Tracker::default);
+    let rules =
+        checked.with_wrong_answer(latest().shown().run.with_world(|it| clients.borrow_mut().unchecked_violation(it)));
+    let Summary { mark, words } = Summary::of(&rules);
 
     let face = html! {
         <>
@@ -66,9 +79,9 @@ pub(crate) fn Status(Props { rules: checked, run }: &Props) -> Html {
             <span class="long">{ words }{ ". " }<span class="claim">{ margin::face(margin) }</span></span>
         </>
     };
-    let panel = html! { <>{ margin::explained(margin) }<Details rules={checked.rules.clone()} run={*run} /></> };
+    let panel = html! { <>{ margin::explained(margin) }<Details rules={rules.clone()} run={*run} /></> };
 
-    let is_broken = checked.rules.iter().any(|result| result.broken.is_some());
+    let is_broken = rules.iter().any(|result| result.broken.is_some());
     html! {
         <section class={classes!("rules", is_broken.then_some("broken"), margin::tone(margin))} aria-label="Status">
             { drop_down(PANEL, "Status", face, panel) }

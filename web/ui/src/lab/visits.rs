@@ -1,10 +1,11 @@
 //! Plays seeded visits frame by frame at "Auto". In each frame, the headline, its meter and the marks in the logs must
 //! agree with each other and with the servers. No sentence may leave before it can have been read. If a sentence says that
 //! writes can or can't commit, then a write in a copy of the run must do the same. If no write commits there after a
-//! fault, the sentence must warn of that. In a comparison, all this holds for both clusters.
+//! fault, the sentence must warn of that. A cause that it names must be in the run. In a comparison, all this holds for both clusters.
 //!
 //! `RAFTARIUM_SEEDS=17 cargo test -p raftarium-ui visits -- --include-ignored --nocapture` prints the sentences of a visit.
 
+mod causes;
 mod clients;
 mod data;
 mod frames;
@@ -27,9 +28,11 @@ use raftarium_sim::story::{Counts, Line, Meter, Topic};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::swarm::operator::Goal;
 use raftarium_sim::{
-    ClientId, Command, DiskSettings, LinkSettings, Op, Pace, PacketClass, ReadBy, Retries, ServerView, Setup, View,
+    Attack, ClientId, Command, DiskSettings, LinkSettings, Op, Pace, PacketClass, ReadBy, Retries, ServerView, Setup,
+    View,
 };
 
+use self::causes::{CAUSE_COUNT, check_causes, check_new_servers};
 use self::clients::Clients;
 use self::data::Executed;
 use self::frames::check_frames;
@@ -42,6 +45,7 @@ use crate::facts::names;
 use crate::fixture::after;
 use crate::lab::actions::first;
 use crate::lab::actions::verbs::scene::with_scene;
+use crate::lab::conditions::{self, Condition};
 use crate::lab::tools::press_any_task;
 use crate::state::lab::tools::Order;
 use crate::state::{Action, PlaybackAction, RunAction, State};
@@ -109,6 +113,8 @@ struct Cluster {
     data: Executed,
     trace: Trace,
     clients: Clients,
+    /// The causes that the sentences have named.
+    causes: BTreeSet<&'static str>,
     /// The last claim that a copy has confirmed, and the circumstances in which it did.
     confirmed: Option<(Claim, String)>,
 }
@@ -146,6 +152,8 @@ impl Visit {
                 self.state = after(Rc::clone(&self.state), [action]);
                 State::clone(&self.state)
             });
+        } else if dice.one_in(4) {
+            self.state = after(Rc::clone(&before), draw_condition(&before, dice));
         } else {
             self.state = after(Rc::clone(&before), draw(&before, dice));
         }
@@ -156,6 +164,9 @@ impl Visit {
 
         for (old, new) in clusters(&before).zip(clusters(&self.state)) {
             check_warning(&old.run.view, new);
+            if !has_skipped {
+                check_new_servers(old, new);
+            }
         }
     }
 
@@ -207,6 +218,7 @@ impl Cluster {
         let meter = state.run.headline.meter.as_deref().expect("the lab has a meter");
 
         self.clients.check(state);
+        self.causes.extend(check_causes(state));
 
         // Once a rule is broken, equal indexes no longer prove equal entries.
         if !view.violations.is_empty() {
@@ -427,10 +439,48 @@ fn draw(state: &State, dice: &mut Random) -> Vec<Action> {
     }
 }
 
+/// Draws a move of a slider, new servers, or a fault that no count shows.
+fn draw_condition(state: &State, dice: &mut Random) -> Vec<Action> {
+    let view = &state.run.view;
+    let server = NodeId(1 + dice.below(view.servers.len() as u64));
+    let leader = names::leader(view).map_or(server, |leader| leader.id);
+
+    let command = |command| Action::from(RunAction::Do(command));
+    let slide = |condition: Condition, stop| Vec::from_iter(conditions::set(state, condition, stop));
+    let most = Vec::from_iter(view.servers.iter().map(|it| it.id).filter(|_| !dice.one_in(4)));
+    let to_most = |make: &dyn Fn(NodeId) -> Command| Vec::from_iter(most.iter().map(|id| command(make(*id))));
+    let disks = |settings| to_most(&|server| Command::SetDisk { server, settings });
+    match dice.below(17) {
+        0 | 1 => [slide(Condition::Timeout, dice.below(3) as usize), vec![command(Command::Crash { server: leader })]]
+            .concat(),
+        2 => slide(Condition::Timeout, dice.choose(&[0, 1, 8, 10])),
+        3 => slide(Condition::Delay, dice.choose(&[0, 3, 4, 7])),
+        4 => slide(Condition::Loss, dice.choose(&[0, 3, 8])),
+        5..=7 => vec![command(Command::AddServer); 1 + dice.below(2) as usize],
+        8 => vec![with_scene(state, |scene| scene.with_new_server(|new| vec![Change::AddVoter(new)]))],
+        9 => vec![command(Command::SetClock { server, drift_ppm: dice.choose(&[-300_000, 300_000]) })],
+        10 => to_most(&|server| Command::CrashAfter { server, outputs: 200 }),
+        11 => to_most(&|server| Command::FlipBit { server, index: None }),
+        12 => disks(DiskSettings { write_max: Duration::from_millis(300), ..state.run.setup.disk }),
+        13 => disks(DiskSettings { lies: true, ..state.run.setup.disk }),
+        14 => to_most(&|to| Command::Attack { from: leader, to, attack: Attack::Replay }),
+        15 => {
+            let mut settings = state.run.setup.raft.clone();
+            settings.election_timeout_min = Duration::from_millis(60);
+            to_most(&|server| Command::Configure { server, settings: settings.clone().into() })
+        }
+        _ => {
+            let wipe = |server| [Command::Crash { server }, Command::Wipe { server }, Command::Restart { server }];
+            most.iter().copied().flat_map(wipe).map(command).collect()
+        }
+    }
+}
+
 fn the_stage_is_true_and_can_be_read(part: Part) {
     let seeds = part.seeds(0..600, 10);
     let mut seen = BTreeSet::new();
     let mut repairs = BTreeSet::new();
+    let mut causes = BTreeSet::new();
 
     for seed in seeds.clone() {
         println!("Replay the next visit with RAFTARIUM_SEEDS={seed}");
@@ -444,14 +494,56 @@ fn the_stage_is_true_and_can_be_read(part: Part) {
         }
         seen.append(&mut visit.seen);
         repairs.append(&mut visit.clusters[0].repairs.seen);
+        causes.append(&mut visit.clusters[0].causes);
     }
 
-    println!("The repairs have shown {repairs:?}");
+    println!("The repairs have shown {repairs:?}, and the sentences have named {causes:?}");
 
     // A few visits can't contain each kind.
     if seeds.count() > 400 {
         assert_eq!(seen, BTreeSet::from(KINDS));
         assert!(repairs.is_superset(&BTreeSet::from(repair::CASES)), "{repairs:?}");
+        assert!(causes.len() * 4 > CAUSE_COUNT * 3, "{causes:?}");
     }
 }
 test_in_two_parts!(the_stage_is_true_and_can_be_read);
+
+/// Plays a visit with these actions, which all get the checks of the random visits. Returns the last sentence.
+fn play(seed: u64, actions: &[&dyn Fn(&State) -> Vec<Action>]) -> String {
+    let state = Rc::new(State::new(Setup { seed, servers: 5, ..Setup::default() }, true));
+    let unread_ms = reading_ms(&state.run.headline.line.text);
+    let mut visit = Visit { unread_ms, state, seen: BTreeSet::new(), clusters: Default::default() };
+
+    for action in actions {
+        visit.watch(9_000);
+        let before = Rc::clone(&visit.state);
+        visit.state = after(Rc::clone(&before), action(&before));
+        visit.show(&before.run.headline.line);
+        check_new_servers(&before, &visit.state);
+    }
+    visit.state.run.headline.line.text.clone()
+}
+
+#[test]
+fn a_narrow_timeout_range_is_blamed_only_while_the_run_has_it() {
+    let slide = |stop| move |state: &State| Vec::from_iter(conditions::set(state, Condition::Timeout, stop));
+    let crash = |state: &State| {
+        let leader = names::leader(&state.run.view).expect("a leader");
+        vec![RunAction::Do(Command::Crash { server: leader.id }).into()]
+    };
+
+    assert!(play(11, &[&slide(1), &crash]).ends_with("but the narrow timeout range may stop writes."));
+    assert!(play(11, &[&slide(1), &slide(8), &crash]).ends_with("Writes stop until the majority’s next election."));
+}
+
+#[test]
+fn new_servers_start_under_the_conditions_of_the_others() {
+    let add_two = |_: &State| vec![RunAction::Do(Command::AddServer).into(); 2];
+    let delay = |state: &State| Vec::from_iter(conditions::set(state, Condition::Delay, 4));
+    let timeout = |state: &State| Vec::from_iter(conditions::set(state, Condition::Timeout, 9));
+    let split = |state: &State| vec![first::split(&state.run.view)];
+
+    for sentence in [play(1, &[&add_two]), play(1, &[&delay, &timeout, &split, &add_two])] {
+        assert!(sentence.starts_with("S6 and S7 start with empty disks."), "{sentence}");
+    }
+}

@@ -18,9 +18,12 @@ mod words;
 use alloc::rc::Rc;
 use alloc::vec::Vec;
 
+use raftarium_core::Instant;
+
 pub use self::chart::Chart;
 pub use self::draw::Reveal;
-use crate::checks::linear::Linearization;
+use crate::checks::linear::{Finding, Linearization};
+use crate::model::request::RequestStatus;
 use crate::model::trace::TraceHash;
 use crate::world::World;
 
@@ -38,6 +41,23 @@ pub struct Tracker {
 }
 
 impl Tracker {
+    /// Returns the time of a wrong answer that the checks of the world may have missed. They ignore a read that is answered
+    /// after its client has given up, so this searches only in a run with such an answer.
+    pub fn unchecked_violation(&mut self, world: &World) -> Option<Instant> {
+        if !world.checks.client_history().has_late_result() {
+            return None;
+        }
+
+        self.follow(world);
+        self.searches.iter().find_map(|search| {
+            let Finding::Culprit { request, .. } = search.finding else { return None };
+            let RequestStatus::Answered { at, .. } = world.clients.requests.get(request.0 as usize)?.status else {
+                return None;
+            };
+            Some(at)
+        })
+    }
+
     /// Returns the chart of `world`. It is the same `Rc` as before unless a request has changed.
     pub fn follow(&mut self, world: &World) -> Rc<Chart> {
         let clients = &world.clients;

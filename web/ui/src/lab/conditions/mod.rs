@@ -7,7 +7,8 @@ mod tests;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use self::scales::{Condition, Reading};
+pub(crate) use self::scales::Condition;
+use self::scales::Reading;
 use crate::state::{Action, RunAction, State, latest, use_dispatch};
 
 /// The values of the conditions that the cluster has. A single server has no links.
@@ -25,7 +26,7 @@ pub(crate) fn sliders(readings: &[Reading]) -> Html {
 }
 
 /// Returns the action that moves a condition to a stop. `None` if nothing would change.
-fn set(state: &State, condition: Condition, stop: usize) -> Option<Action> {
+pub(crate) fn set(state: &State, condition: Condition, stop: usize) -> Option<Action> {
     let commands = state.run.with_world(|world| condition.commands(stop, &state.run.view, world));
     (!commands.is_empty()).then(|| RunAction::DoAll(commands).into())
 }

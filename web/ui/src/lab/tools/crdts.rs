@@ -13,14 +13,17 @@ use crate::facts::clients;
 use crate::lab::actions::first::split;
 use crate::lab::actions::verbs::scene::with_scene;
 use crate::lab::tools::task::{Actions, NO_FOLLOWER, Task, TaskStatus, followers, leader};
-use crate::lab::tools::tickets::{left_in_cluster, purchase, sales, waiting};
-use crate::state::{Dispatch, RunAction, State};
+use crate::lab::tools::tickets::{hand_over, left_in_cluster, purchase, sales, waiting};
+use crate::state::{Dispatch, PlaybackAction, RunAction, State};
 use crate::widgets::count;
 
 /// The number of buyers on each side. Both sides together have more buyers than tickets.
 const BUYERS: u32 = TICKETS / 2 + 1;
 
-pub(super) const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[partition, sell] };
+/// A server sends its changes to one other server in this time.
+const MERGE_MICROS: i64 = 100_000;
+
+pub(super) const SELL: Task = Task { name: "Split, and sell on both sides", stages: &[bequeath, partition, sell] };
 pub(super) const MERGE: Task =
     Task { name: "Heal, and merge", stages: &[|state| Ok(vec![with_scene(state, |scene| scene.heal())])] };
 
@@ -37,6 +40,16 @@ pub(super) fn panel(dispatch: &Dispatch, state: &State) -> Html {
             </div>
         </>
     }
+}
+
+/// Lets a removed server give its share to a member, and waits until the servers have merged that change.
+fn bequeath(state: &State) -> Actions {
+    let view = &state.run.view;
+    let mut running = view.servers.iter().filter(|server| server.role.is_some() && !server.paused);
+    let Some(give) = running.find_map(|server| hand_over(view, server)) else { return Ok(Vec::new()) };
+
+    let merging = MERGE_MICROS * (view.servers.len() as i64 + 1);
+    Ok(vec![RunAction::Do(give).into(), PlaybackAction::SeekBy(merging).into()])
 }
 
 /// Presses Split, unless the network already has a partition.
@@ -153,6 +166,15 @@ mod tests {
             assert!(view.requests.iter().all(|request| request.op == purchase()));
             assert!(view.violations.is_empty() && view.checks.iter().all(|check| check.undecided == 0));
         }
+    }
+
+    #[test]
+    fn the_share_of_a_replaced_server_goes_to_its_successor() {
+        let replaced = done(cluster(5), crate::lab::tools::quorum::REPLACE);
+        let removed = replaced.run.view.servers.iter().position(|it| hand_over(&replaced.run.view, it).is_some());
+
+        let view = Rc::clone(&done(replaced, SELL).run.view);
+        assert_eq!([removed.expect("a removed server"), 5].map(|server| view.servers[server].local.share), [0, 2]);
     }
 
     #[test]

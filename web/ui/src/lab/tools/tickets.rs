@@ -62,6 +62,9 @@ pub(crate) fn sales(dispatch: &Dispatch, view: &View, clients: u32) -> Html {
                 { "Each number counts the tickets that a server can still sell. With shares, it sells only its own. " }
                 { format!("Raft counts its buyers in the log ({}), and the first {TICKETS} get a ticket.", purchase()) }
             </p>
+            if view.servers.iter().any(|server| hand_over(view, server).is_some()) {
+                <p class="muted">{ "A removed server keeps its share until it hands the share over, for which it must run." }</p>
+            }
             if bytes.everything > 0 {
                 <p class="muted">
                     { format!("To merge their copies, the servers sent {} of changes. ", size(bytes.changes)) }
@@ -109,6 +112,17 @@ fn row(dispatch: &Dispatch, view: &View, clients: u32, server: &ServerView) -> H
             </td>
         }
     };
+    let shares = match hand_over(view, server) {
+        Some(give) => html! {
+            <td>
+                <button type="button" class="button small" disabled={!up} onclick={on(dispatch, RunAction::Do(give))}>
+                    { "Hand over" }
+                </button>
+                { " " }{ local.share }
+            </td>
+        },
+        None => cell("shares", local.share.to_string(), change(Way::Shares), local.share > 0),
+    };
     let raft = if up { left(server).to_string() } else { "–".to_owned() };
     html! {
         <tr key={id.0}>
@@ -118,9 +132,18 @@ fn row(dispatch: &Dispatch, view: &View, clients: u32, server: &ServerView) -> H
             </th>
             { cell("Raft", raft, by_raft(view, clients, server), server.leader.is_some() && left(server) > 0) }
             { cell("counter", local.unsold.max(0).to_string(), change(Way::Counter), local.unsold > 0) }
-            { cell("shares", local.share.to_string(), change(Way::Shares), local.share > 0) }
+            { shares }
         </tr>
     }
+}
+
+/// Returns the command with which a removed server gives its share to the newest of the members with the smallest share.
+/// `None` for a member, and for a server without a share.
+pub(super) fn hand_over(view: &View, server: &ServerView) -> Option<Command> {
+    let members = view.members().in_effect().filter(|members| !members.has(server.id))?;
+    let count = NonZeroU32::new(server.local.share.try_into().ok()?)?;
+    let heir = view.servers.iter().rev().filter(|it| members.is_voter(it.id)).min_by_key(|it| it.local.share)?;
+    Some(Command::ChangeLocally { server: server.id, change: LocalChange::Give { to: heir.id, count } })
 }
 
 /// Returns the number of tickets that Raft has not sold, as far as the server knows.

@@ -13,8 +13,7 @@ use raftarium_sim::panel::clients::{Chart, Reveal, Tracker};
 use raftarium_sim::panel::{Bounds, Drawing, Form, Room, Shape, Tone};
 use raftarium_sim::stage::joint::Joint;
 use raftarium_sim::{
-    Answer, ClientId, Command, KeyOutput, Op, PacketClass, ReadBy, Request, RequestStatus, Retries, Rule, Setup,
-    TraceEvent, World,
+    Answer, ClientId, Command, KeyOutput, Op, PacketClass, ReadBy, Request, RequestStatus, Retries, Rule, Setup, World,
 };
 
 use super::members::Members;
@@ -92,10 +91,8 @@ impl Clients {
         let (says_no, says_yes) = (context.contains("No order explains"), context.contains("One order explains"));
         assert_eq!(says_no, bars.iter().any(|bar| bar.is_wrong), "{context}");
         assert!(!(says_yes && has_no_order), "{context}");
-        assert!(
-            !says_no || is_violated || bars.iter().any(|bar| bar.is_wrong && has_late_result(bar, state)),
-            "{context}"
-        );
+        let is_in_status = is_violated || state.run.with_world(|it| self.tracker.unchecked_violation(it)).is_some();
+        assert!(!says_no || is_in_status, "Status misses the wrong answer: {context}");
 
         for bar in &bars {
             let is_open = answered_at(bar.request).is_none();
@@ -120,23 +117,6 @@ impl Clients {
             self.seen.extend(CASES.into_iter().zip(cases).filter_map(|(case, is_met)| is_met.then_some(case)));
         }
     }
-}
-
-/// Whether a request for the bar's key got its result after its client had given up. The simulator's check uses such a
-/// result only for a put or a delete, so it can miss a wrong answer that the panel finds.
-fn has_late_result(bar: &Bar<'_>, state: &State) -> bool {
-    let records = state.run.all_records();
-    let given_up =
-        Vec::from_iter(records.iter().take(state.run.record_count()).filter_map(|record| match record.what {
-            TraceEvent::TimedOut { request, .. } => Some(request),
-            _ => None,
-        }));
-
-    let is_ignored = |request: &Request| {
-        let is_plain_write = matches!(request.op, Op::Put { .. } | Op::Delete { .. });
-        given_up.contains(&request.id) && result(request).is_some() && !is_plain_write
-    };
-    state.run.view.requests.iter().any(|request| request.op.key() == bar.request.op.key() && is_ignored(request))
 }
 
 fn shape<'a>(drawing: &'a Drawing, key: &str) -> Option<&'a Shape> {

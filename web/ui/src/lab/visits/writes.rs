@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use raftarium_sim::core::{NodeId, Role};
-use raftarium_sim::story::{Line, is_command, is_fault};
+use raftarium_sim::story::{Line, is_command};
 use raftarium_sim::{
     ClientId, Command, Op, Record, Request, RequestStatus, Retries, ServerView, Timeline, TraceEvent, View,
 };
@@ -113,12 +113,12 @@ fn is_leader(server: &ServerView) -> bool {
     server.role == Some(Role::Leader)
 }
 
-/// Checks that the sentence after a fault or a write warns, if no write can commit any more. The action has followed `before`.
+/// Checks that the sentence after a fault, a repair or a write warns, if no write can commit any more. The action has followed `before`.
 pub(super) fn check_warning(before: &View, state: &State) {
     let (line, view) = (&state.run.headline.line, &state.run.view);
     let is_fault_or_write = |record: &Record| match &record.what {
         TraceEvent::Commanded(Command::Request { op, server: None, .. }) => matches!(op, Op::Put { .. }),
-        TraceEvent::Commanded(command) => is_fault(command),
+        TraceEvent::Commanded(command) => command.describe().fault(&state.run.setup).is_some(),
         _ => false,
     };
     let last_command = state.run.all_records().iter().rfind(|it| is_command(it) && it.id.0 < view.records).cloned();

@@ -64,7 +64,7 @@ pub(crate) fn draw_meter(meter: &Meter) -> Drawing {
         Some(name) if meter.rival.is_none() => format!("{}, {name} voters", meter.label),
         name => name.unwrap_or(&meter.label).to_owned(),
     };
-    let left = LETTER * rows.iter().map(|(name, _)| label(*name).chars().count() + 1).max().unwrap_or(0);
+    let left = LETTER * rows.iter().map(|(name, _)| label(name.as_deref()).chars().count() + 1).max().unwrap_or(0);
 
     let (mut svg, mut width) = (String::new(), 0);
     for (row, (name, group)) in rows.iter().enumerate() {
@@ -72,7 +72,7 @@ pub(crate) fn draw_meter(meter: &Meter) -> Drawing {
         let text = |x: usize, anchor: &str, words: &str| {
             format!(r#"<text x="{x}" y="{}" font-size="14" text-anchor="{anchor}">{}</text>"#, y + 5, escape(words))
         };
-        svg += &text(0, "start", &label(*name));
+        svg += &text(0, "start", &label(name.as_deref()));
 
         let mut x = left;
         for place in (0..group.voters).filter(|_| group.voters <= PLACES_MAX) {
@@ -211,11 +211,23 @@ mod tests {
     }
 
     #[test]
+    fn a_rival_with_only_one_of_two_majorities_does_not_look_like_a_winner() {
+        let rival = Some(Box::new(votes(2, "votes for S2", vec![group(&[1, 2], 3, 2), group(&[], 3, 2)])));
+        let meter = Meter { rival, ..votes(4, "votes for S4", vec![group(&[3], 3, 2), group(&[4, 5], 3, 2)]) };
+
+        let rows = Vec::from_iter(meter.rows().into_iter().map(|(name, group)| (name, is_reached(group))));
+        assert_eq!(rows, [(Some("new votes for S2".into()), false), (Some("old votes for S4".into()), false)]);
+    }
+
+    #[test]
     fn two_candidates_have_a_row_each_in_the_order_of_their_numbers() {
         let rival = Some(Box::new(votes(2, "votes for S2", vec![group(&[2], 5, 3)])));
         let meter = Meter { rival, ..votes(4, "votes for S4", vec![group(&[4, 5], 5, 3)]) };
 
-        assert_eq!(Vec::from_iter(meter.rows().iter().filter_map(|(name, _)| *name)), ["votes for S2", "votes for S4"]);
+        assert_eq!(
+            Vec::from_iter(meter.rows().into_iter().filter_map(|(name, _)| name)),
+            ["votes for S2", "votes for S4"]
+        );
         let drawn = draw_meter(&meter).svg;
         assert!([">votes for S2<", ">S5<", ">2 of 5, and a majority is 3<"].iter().all(|text| drawn.contains(text)));
         assert_eq!(

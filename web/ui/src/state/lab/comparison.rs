@@ -11,6 +11,7 @@ use raftarium_sim::{Command, CommandError, Difference, DifferenceError, RecordId
 
 use crate::facts::aims::{self, Aim, Aimed, Resolved};
 use crate::facts::digest::Digest;
+use crate::facts::newcomer;
 use crate::facts::parting::{Marked, Parting};
 use crate::state::{LiveRun, State};
 
@@ -128,8 +129,17 @@ impl Other {
         // Whether a client must give up an earlier request also depends on the cluster.
         let mut pattern = Vec::from_iter(replaced.iter().map(|timed| timed.command.clone()));
         pattern.retain(|command| !matches!(command, Command::GiveUp { .. }));
-        let (Resolved { wait, commands }, result) =
-            match aims::resolve(aimed.aim, &pattern, &timeline.view(), timeline.world()) {
+
+        // A new server joins a side of this cluster's own split.
+        let view = timeline.view();
+        let mut links = Vec::new();
+        if pattern.contains(&Command::AddServer) {
+            pattern.retain(|command| !matches!(command, Command::SetLink { .. } | Command::Cut { .. }));
+            links = newcomer::links(&view, timeline.setup().link);
+        }
+
+        let (Resolved { wait, mut commands }, result) =
+            match aims::resolve(aimed.aim, &pattern, &view, timeline.world()) {
                 Ok(resolved) => (resolved, Ok(())),
                 Err(why) => {
                     // Later actions rely on both clusters having the same servers.
@@ -141,6 +151,9 @@ impl Other {
                     (Resolved { wait: Duration::ZERO, commands: pattern }, result)
                 }
             };
+        if let Some(place) = commands.iter().position(|command| *command == Command::AddServer) {
+            commands.splice(place + 1..place + 1, links);
+        }
         let commands = commands.into_iter().flat_map(|command| match timeline.world().check(&command) {
             Err(CommandError::ClientBusy { client }) => vec![Command::GiveUp { client }, command],
             _ => vec![command],

@@ -7,14 +7,14 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 use std::time::Duration;
 
-use raftarium_sim::core::{Instant, NodeId};
+use raftarium_sim::core::{Instant, MembershipChangeError, NodeId};
 use raftarium_sim::outlook::split_vote;
-use raftarium_sim::story::commanded;
+use raftarium_sim::story::{Topic, commanded};
 use raftarium_sim::swarm::Chaos;
-use raftarium_sim::{ClientId, Command, CommandError, Op, Retries, Timed, Timeline, World};
+use raftarium_sim::{ClientId, Command, CommandError, Op, Refusal, Retries, Timed, Timeline, World};
 
 use crate::facts::aims::{self, Aim, Aimed};
-use crate::facts::names;
+use crate::facts::{names, newcomer};
 use crate::forms::{Fault, Field, Form, Repeat, Sheet, repeat, settings};
 use crate::state::lab::tools::Order;
 use crate::state::{About, LiveRun, Operating, State};
@@ -113,14 +113,16 @@ impl State {
         });
     }
 
-    /// Executes the commands that the first cluster has for an aim.
-    fn dispatch_aimed(&mut self, aim: Aim, commands: Vec<Command>) {
+    /// Executes the commands that the first cluster has for an aim. Returns whether it did.
+    fn dispatch_aimed(&mut self, aim: Aim, commands: Vec<Command>) -> bool {
         self.in_both(|state| {
             let first = state.run.with_world(World::earliest_command);
-            if state.dispatch_in_first(commands) {
+            let is_done = state.dispatch_in_first(commands);
+            if is_done {
                 state.note_aim(aim, first, None);
             }
-        });
+            is_done
+        })
     }
 
     /// Notes that the commands from the time `first` up to now have an aim.
@@ -142,8 +144,8 @@ impl State {
         result
     }
 
-    /// Executes all commands in order, or none of them. Returns whether it did. A new server gets the settings of the
-    /// others. A busy client gives up its earlier requests before it sends a new one.
+    /// Executes all commands in order, or none of them. Returns whether it did. A new server gets the settings and the
+    /// network of the others. A busy client gives up its earlier requests before it sends a new one.
     pub(crate) fn dispatch_all(&mut self, commands: Vec<Command>) -> bool {
         // After "Crash the leader", a server can be down in B alone.
         if let [restart @ Command::Restart { .. }] = &commands[..] {
@@ -152,6 +154,10 @@ impl State {
                 self.act_only_in_second(Aim::Heal, Some(restart.clone()));
                 return true;
             }
+        }
+        // The two clusters of a comparison can be split differently, so each chooses the side of a new server.
+        if commands == [Command::AddServer] && self.run.other.is_some() {
+            return self.dispatch_aimed(Aim::Leader, commands);
         }
         self.in_both(|state| state.dispatch_in_first(commands))
     }
@@ -171,17 +177,17 @@ impl State {
             }
 
             count += 1;
-            let adds_server = command == Command::AddServer;
+            let links = (command == Command::AddServer).then(|| newcomer::links(&self.run.view, self.run.setup.link));
             if let Err(error) = self.try_dispatch(command) {
                 if let Some(before) = before {
                     self.roll_back(before);
                 }
-                self.show_notice(About::Command, sentence(&error.to_string()));
+                self.show_notice(About::Command, self.refusal(&error));
                 return false;
             }
 
-            if adds_server {
-                for command in self.run.with_world(settings::like_the_others).into_iter().rev() {
+            if let Some(links) = links {
+                for command in self.run.with_world(settings::like_the_others).into_iter().chain(links).rev() {
                     todo.push_front(command);
                 }
             }
@@ -198,6 +204,22 @@ impl State {
             self.show_notice(About::Success, format!("Client {} gives up its earlier request.", client.0));
         }
         true
+    }
+
+    /// Says why a command is impossible, and what to do if time would help.
+    fn refusal(&self, error: &CommandError) -> String {
+        let what = match error {
+            CommandError::Refused { reason: Refusal::Membership(MembershipChangeError::Pending { .. }), .. } => {
+                "The previous change of the members"
+            }
+            CommandError::Refused {
+                reason: Refusal::Membership(MembershipChangeError::TermNotCommitted { .. }),
+                ..
+            } if self.run.setup.raft.no_op_on_election => "The first entry of the new leader",
+            _ => return sentence(&error.to_string()),
+        };
+        let wait = if self.playback.playing { "Wait until it is" } else { "Press Play until it is" };
+        format!("{what} isn’t committed yet. {wait}, and then try again.")
     }
 
     /// Causes a split vote. Two clusters with the same leader get the same commands, if these split both votes.
@@ -282,11 +304,8 @@ impl State {
         let Some(last) = done.max() else {
             return self.show_notice(About::Command, "There is nothing to undo before this moment.".into());
         };
-        let words =
-            self.commands_so_far().iter().rfind(|timed| timed.at == last).map(|timed| commanded(&timed.command));
-        let words = words.unwrap_or_else(|| "The last action in B.".to_owned());
-
         let (first, _) = self.run.press_at(last);
+        let words = self.action_in_words(first, last);
         let before = Instant::from_micros(first.as_micros().saturating_sub(1));
         self.run.forget_repeats_after(before);
         self.playback.playing = false;
@@ -297,6 +316,15 @@ impl State {
             while first == Instant::ZERO && timeline.step_back() {}
         });
         self.run.undone = true;
+    }
+
+    /// Describes the action with the commands from the time `first` to `last`. Only the story tells all of them together.
+    fn action_in_words(&self, first: Instant, last: Instant) -> String {
+        let story = self.run.story();
+        let told = story.finished().rfind(|line| line.topic == Topic::Change && (first..=last).contains(&line.at));
+        let command =
+            || self.commands_so_far().iter().rfind(|timed| timed.at == last).map(|timed| commanded(&timed.command));
+        told.map(|line| line.lead()).or_else(command).unwrap_or_else(|| "The last action in B.".to_owned())
     }
 
     /// Goes forward to just after the next action.

@@ -7,6 +7,7 @@ use raftarium_sim::core::{Change, Instant, NodeId, Transition};
 use raftarium_sim::swarm::Chaos;
 use raftarium_sim::{ClientId, Command, Op, Retries};
 
+use crate::facts::aims::Aim;
 use crate::facts::names::leader;
 use crate::fixture::{after, at, crash, start};
 use crate::forms::presets::preset;
@@ -206,4 +207,29 @@ fn time_stops_while_the_palette_is_open() {
     assert_eq!(state.playback.now, Instant::from_millis(1_000));
     let state = after(state, [PanelAction::ShowPalette(false).into(), PlaybackAction::Frame(1_000_000).into()]);
     assert!(state.playback.now > Instant::from_millis(1_000));
+}
+
+#[test]
+fn undo_names_the_whole_action() {
+    let state = after(start(), [at(1_000)]);
+    let mut settings = state.run.setup.raft.clone();
+    settings.election_timeout_max = Duration::from_millis(152);
+    let configure = |server| Command::Configure { server: NodeId(server), settings: settings.clone().into() };
+
+    let state = after(state, [RunAction::DoAll((1..=5).map(configure).collect()).into(), RunAction::Undo.into()]);
+    let notice = state.notice.as_ref().expect("a notice");
+    assert_eq!(notice.text, "Undone: The election timeout of 5 servers is now 150 to 152 ms.");
+}
+
+#[test]
+fn a_second_change_of_the_members_in_one_pause_asks_for_play() {
+    let add = |new| {
+        let changes = vec![Change::AddVoter(NodeId(new))];
+        let change = Command::ChangeMembership { server: NodeId(0), changes, how: Transition::Auto };
+        RunAction::Aim(Aim::Leader, vec![Command::AddServer, change]).into()
+    };
+    let state = after(start(), [at(1_000), add(6), add(7)]);
+
+    assert!(state.notice.as_ref().expect("a notice").text.contains("isn’t committed yet. Press Play"));
+    assert_eq!(state.run.view.servers.len(), 6);
 }
