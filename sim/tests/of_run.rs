@@ -81,11 +81,17 @@ fn actions_of_a_user_become_readable_steps() {
     assert_eq!(
         lines[steps + 1..end - 1],
         [
-            r#"{ "at": 185.974, "say": "S1 is the leader of term 1.", "expect": [{ "leads": "S1" }] },"#,
+            r#"{ "say": "The servers start." },"#,
+            r#"{ "at": 185.974, "expect": [{ "leads": "S1" }] },"#,
+            r#"{ "say": "S1 has won the election for term 1." },"#,
             r#"{ "at": 900, "do": [{ "put": { "client": 1, "key": "x", "value": "1" } }] },"#,
+            r#"{ "say": "C1 sends a request to the leader: put x=1." },"#,
             r#"{ "at": 1200, "do": [{ "crash": "S2" }, { "cut": { "from": "S1", "to": "S3", "both": true } }] },"#,
+            r#"{ "say": "The link between S1 and S3 is cut." },"#,
             r#"{ "at": 1500, "do": [{ "try": { "crash": "S2" } }] },"#,
+            r#"{ "say": "The command failed: S2 has crashed; restart it first." },"#,
             r#"{ "at": 2500, "do": [{ "restart": "S2" }] },"#,
+            r#"{ "say": "S2 restarts in term 1 with 2 entries." },"#,
             r#"{ "at": 2600 }"#,
         ],
         "{text}"
@@ -124,7 +130,7 @@ fn a_scenario_omits_commands_after_its_end() {
     let run = three(vec![at(500_000, Command::Crash { server: S1 }), at(900_000, Command::Restart { server: S1 })]);
     let scenario = told(&run, Instant::from_millis(700), "half of it");
     assert_eq!(scenario.steps.iter().map(|step| step.acts.len()).sum::<usize>(), 1);
-    assert_eq!(told(&run, Instant::ZERO, "nothing of it").steps.len(), 1);
+    assert_eq!(told(&run, Instant::ZERO, "nothing of it").steps.len(), 2, "the first caption, and the end");
 }
 
 /// One command of each kind. Most are refused when their time comes, and the scenario describes this as well.
@@ -248,9 +254,11 @@ fn a_scenario_from_a_run_expects_the_observed_outcome() {
     assert_eq!((lesson.title.as_str(), lesson.source.as_str()), ("3 servers, seed 42", "a saved run"));
     assert_eq!(lesson.look, "At the end: S1 is the leader; S2 has crashed; the term of all servers is 1.");
     assert!(lesson.outcome.is_some_and(|outcome| outcome.expected));
-    assert_eq!(lesson.steps[2].did, ["S2 loses power."]);
-    let at: Vec<_> = lesson.steps.iter().map(|step| step.at.map(|at| at.as_micros())).collect();
-    assert_eq!(at, [Some(185_974), Some(900_000), Some(1_200_000), Some(1_500_000)], "nothing is told twice");
+    let did = Vec::from_iter(lesson.steps.iter().flat_map(|step| &step.did));
+    assert_eq!(did, ["C1 sends a request to the leader: put x=1.", "S2 loses power."], "nothing is told twice");
+    let mut at = Vec::from_iter(lesson.steps.iter().filter_map(|step| step.at).map(Instant::as_micros));
+    at.dedup_by_key(|at| *at / 1_000);
+    assert_eq!(at, [0, 185_974, 900_000, 1_200_000, 1_500_000]);
 
     let other = text.replace(r#""key": "x", "is": "1""#, r#""key": "x", "is": "2""#);
     let told = Lesson::read(&other).expect("it can be played").outcome.expect("a scenario has one");

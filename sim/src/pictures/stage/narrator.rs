@@ -14,6 +14,9 @@ use crate::world::view::View;
 /// The number of entries and requests in the view. The words are about recent ones, and a whole view grows with the run.
 const RECENT: usize = 32;
 
+/// A jump over quiet time ends this long before the news, so that the visitor sees the cluster as it was.
+const LEAD: Duration = Duration::from_millis(20);
+
 /// The headline and the pace of a run. It notices commands and jumps by itself.
 #[derive(Clone, Debug)]
 pub struct Narrator {
@@ -83,7 +86,8 @@ impl Narrator {
         (self.commands, self.played) = (commands(timeline), timeline.now());
     }
 
-    /// Returns the simulated time for a frame that begins now, and takes `real` time.
+    /// Returns the simulated time for a frame that begins now, and takes `real` time. In a run with later commands, it
+    /// passes over quiet time.
     pub fn frame(&mut self, timeline: &Timeline, text: Text, real: Duration) -> Duration {
         self.follow(timeline);
         let now = timeline.now();
@@ -100,12 +104,66 @@ impl Narrator {
 
         let clusters = &[Cluster { timeline, view: &self.view, headline: &self.headline, story: Some(&self.story) }];
         let frame = Frame { clusters, text, now, real, version: self.version, next_fault: None, is_operating: false };
-        let step = self.pace.advance(frame);
+        let mut step = self.pace.advance(frame);
+        if self.pace.tires() {
+            step = step
+                .max(self.next_news(timeline, text).map_or(Duration::ZERO, |at| at.since(now).saturating_sub(LEAD)));
+        }
         self.played = now + step;
         step
+    }
+
+    /// Returns the time of the next sentence, of the next command, or of the end of the beat. `None` for a live cluster,
+    /// in which only the visitor acts.
+    fn next_news(&self, timeline: &Timeline, text: Text) -> Option<Instant> {
+        let (now, commands) = (timeline.now(), timeline.commands());
+        let command = commands.get(commands.partition_point(|timed| timed.at <= now)).map(|timed| timed.at);
+        let end = Some(self.pace.caption.until).filter(|until| text == Text::Caption && *until > now);
+
+        let limit = command.into_iter().chain(end).min()?;
+        Some(self.story.next_headline(timeline, limit).unwrap_or(limit))
     }
 }
 
 fn commands(timeline: &Timeline) -> (BranchId, usize) {
     (timeline.branch(), timeline.commands().len())
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium_core::NodeId;
+
+    use super::*;
+    use crate::model::command::{Command, Timed};
+    use crate::model::run::Run;
+    use crate::model::setup::Setup;
+
+    const FRAME: Duration = Duration::from_millis(50);
+
+    /// Plays a run with one crash after ten quiet seconds. Returns the frames until the crash, and whether it has shown the election.
+    fn play(text: Text) -> (u32, bool) {
+        let crash = Timed { at: Instant::from_millis(10_000), command: Command::Crash { server: NodeId(1) } };
+        let mut timeline = Timeline::replay(Run { setup: Setup::default(), commands: [crash.clone()].into() }).unwrap();
+        let mut narrator = Narrator::new(&timeline);
+        if text == Text::Caption {
+            narrator.plan(&timeline, "S1 crashes.", crash.at);
+        }
+
+        let (mut frames, mut has_shown_election) = (0, false);
+        while timeline.now() < crash.at {
+            let step = narrator.frame(&timeline, text, FRAME);
+            timeline.advance(step);
+            has_shown_election |= narrator.follow(&timeline).0.line.text.contains("asks for votes");
+            frames += 1;
+        }
+        (frames, has_shown_election)
+    }
+
+    #[test]
+    fn a_run_passes_over_quiet_time_but_not_over_an_election() {
+        for text in [Text::Headline, Text::Caption] {
+            let (frames, has_shown_election) = play(text);
+            assert!(FRAME * frames < Duration::from_secs(20) && has_shown_election, "{frames} frames with {text:?}");
+        }
+    }
 }

@@ -28,7 +28,7 @@ pub(crate) fn html(state: &State, captions: Captions, script: &str) -> Result<St
     let (source, contents) = match captions {
         Captions::Ours => {
             let link = run.stored(Some(now)).to_link().map_err(|why| format!("This run has no link: {why}."))?;
-            (format!("run=\"{}\"", escape(&link)), String::new())
+            (format!("run=\"{}\" controls=\"play back restart\"", escape(&link)), String::new())
         }
         Captions::Editable => {
             let scenario = Scenario::of_run(&run.shared(None).run, now);
@@ -37,7 +37,10 @@ pub(crate) fn html(state: &State, captions: Captions, script: &str) -> Result<St
             // The introduction of a saved run tells its end. In a script, a key or a value with `<` could end the element.
             let json = Scenario { look: String::new(), chapter: String::new(), ..scenario }.to_json();
             let json = json.trim_end().replace('<', "\\u003c");
-            ("lesson".to_owned(), format!("<script type=\"application/json\">\n{json}\n</script>\n"))
+            (
+                "lesson controls=\"play restart\"".to_owned(),
+                format!("<script type=\"application/json\">\n{json}\n</script>\n"),
+            )
         }
     };
     Ok(format!(
@@ -78,6 +81,7 @@ mod tests {
         let Ok(AddressContent::Run(stored, _)) = parse(&link) else { panic!("{link} is no run") };
         assert_eq!(stored.shared.run, state.run.shared(None).run);
         assert_eq!(between(&figure, "show=\"", "\""), "ring roles sentence meter");
+        assert_eq!(between(&figure, "controls=\"", "\""), "play back restart");
     }
 
     #[test]

@@ -1,4 +1,7 @@
 //! Converts a run to a scenario. Commands become steps, and the state at the end becomes conditions.
+//!
+//! A reader sees the text of a step while the run plays up to that step, and through the steps without a text that follow it. So
+//! each caption gets a step of its own, right after its event. It then never announces something that hasn't happened yet.
 
 mod seen;
 
@@ -10,13 +13,13 @@ use alloc::vec::Vec;
 use raftarium_core::{Event, Instant, NodeId, Role, Term};
 
 use super::condition::Condition;
-use super::{Act, Group, LENGTH_MAX, Scenario, Step, VERSION, World};
+use super::{Act, Group, LENGTH_MAX, Scenario, Step, VERSION, World, markup};
 use crate::model::command::Timed;
 use crate::model::name::{Ms, Name};
 use crate::model::rule::Rule;
 use crate::model::run::{Run, RunError};
 use crate::model::trace::{RecordId, TraceEvent};
-use crate::story::count;
+use crate::story::{Line, Story, Topic, commanded, count};
 use crate::timeline::Timeline;
 
 /// The number of conditions of the end that the field `look` repeats.
@@ -48,7 +51,7 @@ impl Scenario {
     /// become expectations, and the state at the end becomes the final conditions. The scenario [plays](Self::play) to
     /// the same trace.
     ///
-    /// Commands after `until` are left out. A run has no `title`, `chapter`, `look` or explanations, so the generated
+    /// Commands after `until` are left out. A run has no `title`, `chapter`, `look` or captions, so the generated
     /// ones should be rewritten.
     pub fn of_run(run: &Run, until: Instant) -> Result<Self, Untold> {
         if until > Instant::ZERO + LENGTH_MAX {
@@ -56,7 +59,19 @@ impl Scenario {
         }
         let commands = run.commands.iter().filter(|timed| timed.at <= until).cloned().collect();
         let timeline = Timeline::replay(Run { setup: run.setup.clone(), commands })?;
-        let mut teller = Teller { timeline, steps: Vec::new(), elected: Vec::new(), open: None };
+        let mut teller = Teller {
+            timeline,
+            story: Story::default(),
+            steps: Vec::new(),
+            // A step can't come before the commands of the very first moment.
+            caption: run
+                .commands
+                .first()
+                .is_none_or(|first| first.at > Instant::ZERO)
+                .then(|| "The servers start.".into()),
+            elected: Vec::new(),
+            open: None,
+        };
         let commands = teller.timeline.commands().to_vec();
         for together in commands.chunk_by(|one, next| one.at == next.at) {
             teller.act(together);
@@ -99,7 +114,10 @@ fn look(end: &[Condition], broken: &[Rule]) -> String {
 /// The state of a conversion, which replays the run.
 struct Teller {
     timeline: Timeline,
+    story: Story,
     steps: Vec<Step>,
+    /// The caption for the last step. It waits, because further acts can join that step.
+    caption: Option<String>,
     /// The elections that were won, but have no step yet.
     elected: Vec<(NodeId, Term)>,
     /// The time of the last act, if an act one microsecond later can join its step.
@@ -120,10 +138,27 @@ impl Teller {
         let acts: Vec<Act> = together.iter().map(|timed| self.carry_out(timed, after.is_some())).collect();
         match (after, self.steps.last_mut()) {
             (Some(after), Some(step)) if self.open == Some(after) => step.acts.extend(acts),
-            (Some(after), _) => self.steps.push(Step { at: Some(ms(after)), acts, ..Step::default() }),
-            (None, _) => self.steps.push(Step { at: Some(ms(at)), first: true, acts, ..Step::default() }),
+            (Some(after), _) => self.push(Step { at: Some(ms(after)), acts, ..Step::default() }),
+            (None, _) => self.push(Step { at: Some(ms(at)), first: true, acts, ..Step::default() }),
         }
         self.open = after.map(|_| at);
+        self.caption = together.last().map(|timed| self.describe(timed));
+    }
+
+    /// Returns the sentence of the lab for the action that has ended with this command.
+    fn describe(&mut self, Timed { at, command }: &Timed) -> String {
+        self.story.follow(&self.timeline);
+        let told = self.story.finished().rfind(|line| line.topic == Topic::Change && line.at == *at);
+        let sentence = told.map_or_else(|| commanded(command), Line::lead);
+
+        // A key or a value must not become the mark-up of a caption.
+        if markup::plain(&sentence) == sentence { sentence } else { "A client sends a request.".into() }
+    }
+
+    /// Adds a step, after the caption for the previous one.
+    fn push(&mut self, step: Step) {
+        self.steps.extend(self.caption.take().map(|say| Step { say: Some(say), ..Step::default() }));
+        self.steps.push(step);
     }
 
     /// Executes the next event, which is this command, and returns it as an act.
@@ -169,9 +204,9 @@ impl Teller {
             let mut servers = self.timeline.world().servers().iter();
             let node = servers.find(|known| known.id == server).and_then(|known| known.node());
             if node.is_some_and(|node| node.role() == Role::Leader) {
-                let say = Some(format!("{server} is the leader of term {}.", term.0));
                 let expect = [Condition::Leads(Name(server))].into();
-                self.steps.push(Step { at: Some(ms(at)), say, expect, ..Step::default() });
+                self.push(Step { at: Some(ms(at)), expect, ..Step::default() });
+                self.caption = Some(format!("{server} has won the election for term {term}."));
                 self.open = None;
             }
         }
@@ -179,7 +214,7 @@ impl Teller {
 
     fn end(mut self, until: Instant) -> Self {
         self.pass(until);
-        self.steps.push(Step { at: Some(ms(until)), ..Step::default() });
+        self.push(Step { at: Some(ms(until)), ..Step::default() });
         self
     }
 }

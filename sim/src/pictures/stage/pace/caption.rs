@@ -39,7 +39,7 @@ pub fn reading_time(text: &str) -> Duration {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Caption {
     /// The end of the event.
-    until: Instant,
+    pub(in crate::pictures::stage) until: Instant,
     /// The real seconds that the event should take at most.
     allowed: f64,
     /// The simulated seconds per real second while no news travels.

@@ -27,6 +27,7 @@ use super::traffic::{is_quiet, server_at};
 use crate::model::address::Address;
 use crate::model::packet::PacketKind;
 use crate::model::request::RequestStatus;
+pub use crate::model::setup::NEVER;
 use crate::story::Story;
 use crate::story::repair::Repair;
 use crate::timeline::Timeline;
@@ -40,11 +41,11 @@ const CALM_TIMEOUT: f64 = 6.0;
 /// The real seconds in which endless traffic goes from the slow speed to the quick one.
 const SPEEDING_UP: f64 = 2.0;
 
+/// The real seconds for which a figure shows a cluster without news. That is longer than the wait for an election.
+const QUIET_MAX: f64 = 2.0;
+
 /// Writes with fewer real seconds between them are constant traffic, even if the visitor sends each of them.
 const BURST: f64 = 2.0;
-
-/// Stories switch elections off with a timeout of at least this length.
-pub const NEVER: Duration = Duration::from_secs(10);
 
 /// The text above the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -139,6 +140,8 @@ pub struct Pace {
     watched: [f64; 3],
     /// The real seconds for which the run has played since the visitor's last action.
     since_action: f64,
+    /// The real seconds without news, since the visitor has read the text.
+    quiet: f64,
     /// The cluster of a comparison whose headline is on the stage.
     told: usize,
     reading: Reading,
@@ -154,7 +157,16 @@ impl Pace {
         if self.since_action >= BURST {
             self.watched[Traffic::Entries as usize] = 0.0;
         }
-        self.since_action = 0.0;
+        (self.since_action, self.quiet) = (0.0, 0.0);
+    }
+
+    /// Whether the visitor has waited long enough for something to happen. The wait then begins again.
+    pub(super) fn tires(&mut self) -> bool {
+        let is_tired = self.quiet >= QUIET_MAX;
+        if is_tired {
+            self.quiet = 0.0;
+        }
+        is_tired
     }
 
     /// Follows the headline of this cluster of a comparison. Its sentence is new to the visitor.
@@ -204,6 +216,12 @@ impl Pace {
             let slow = length.as_secs_f64() / self.caption.flight(traffic, now);
             let boredom = (*watched - traffic.patience()).max(0.0) / SPEEDING_UP;
             slowest = Some(slowest.unwrap_or(quick).min(slow + (quick - slow) * boredom));
+        }
+
+        match slowest {
+            _ if !has_read => self.quiet = 0.0,
+            None => self.quiet += real,
+            Some(_) => {}
         }
 
         let is_waiting =
