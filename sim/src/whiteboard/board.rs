@@ -8,7 +8,7 @@ use core::fmt::{self, Write};
 use raftarium_core::{EntryId, LogIndex, Mistakes, NodeId, Term};
 
 use super::names::Names;
-use super::read::{UNKNOWN, Unread, Unused, is_status, needs_role};
+use super::read::{UNKNOWN, Unread, Unused, implies_leader, is_status, needs_role};
 use super::step::Step;
 use crate::outlook::log::Log;
 
@@ -72,6 +72,8 @@ pub struct Server {
     pub status: Status,
     /// Whether the text counts this server, as in `5 servers`, but has no row for it. Its log is then an assumption.
     pub is_unknown: bool,
+    /// Whether the server is [down](Status::Down), and led its term until it crashed.
+    pub has_led: bool,
 }
 
 /// An entry of a log.
@@ -137,6 +139,13 @@ impl From<Term> for Entry {
 }
 
 impl Server {
+    /// Whether the text marks the server as the leader of its term. It may have crashed since.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_marked_leader(&self) -> bool {
+        self.status == Status::Leader || self.status == Status::Down && self.has_led
+    }
+
     /// Returns the text of an entry in this server's row.
     fn cell(&self, Entry { term, command }: &Entry) -> String {
         if command.is_empty() {
@@ -226,6 +235,8 @@ impl Board {
 
         let status = match server.status {
             Status::Leader => Some("leader"),
+            Status::Down if server.has_led => Some("leader, crashed"),
+            Status::Down if implies_leader(&server.name) => Some("follower, crashed"),
             Status::Down => Some("crashed"),
             Status::Follower => needs_role(&server.name, &names).then_some("follower"),
         };

@@ -12,6 +12,7 @@ use raftarium_core::EntryId;
 
 use super::answer::{Role, State};
 use super::board::{Board, Members};
+use super::history::Leader;
 use super::stage::ManualWorld;
 use crate::outlook::Outlook;
 use crate::outlook::log::{Log, majority};
@@ -26,6 +27,8 @@ pub(super) struct Commitments {
     follows_paper: bool,
     /// Whether the text states the term of each server. An assumed term is no evidence.
     knows_terms: bool,
+    /// The positions of the marked leaders. One that has crashed still shows what it had committed at the start.
+    marked: Vec<usize>,
 }
 
 impl Commitments {
@@ -33,7 +36,11 @@ impl Commitments {
         let is_whole_cluster = board.members != Members::Changing && board.unread.is_empty();
         let follows_paper = is_whole_cluster && board.changes.is_empty();
         let knows_terms = board.servers.iter().all(|server| server.term.is_some());
-        Self { committed: Log::default(), undecided: undecided(board), follows_paper, knows_terms }
+        Self { committed: Log::default(), undecided: undecided(board), follows_paper, knows_terms, marked: Vec::new() }
+    }
+
+    pub(super) fn with_leaders(self, leaders: &[Leader]) -> Self {
+        Self { marked: leaders.iter().map(|leader| leader.server).collect(), ..self }
     }
 
     /// Returns the servers of a stage, after taking note of the entries that its leaders have committed.
@@ -48,6 +55,9 @@ impl Commitments {
             self.committed = log;
             self.mark(&mut states);
         }
+
+        // After a step, a marked server can be in another term.
+        self.marked.clear();
         states
     }
 
@@ -56,7 +66,7 @@ impl Commitments {
     fn newly_committed(&self, stage: &ManualWorld, states: &[State]) -> Option<Log> {
         let mut highest: Option<(usize, EntryId)> = None;
         for (position, state) in states.iter().enumerate() {
-            if state.role != Role::Leader && !self.knows_terms {
+            if state.role != Role::Leader && !self.knows_terms && !self.marked.contains(&position) {
                 continue;
             }
             let open = state.log.iter().filter(|cell| cell.term == state.term && !cell.is_committed);

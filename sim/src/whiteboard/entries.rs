@@ -42,6 +42,11 @@ impl AllEntries {
     }
 }
 
+/// Joins sentences that begin in lower case. The first one stays so, because the situation may come before it.
+pub(super) fn joined(statements: Vec<String>) -> String {
+    statements.into_iter().reduce(|text, next| format!("{text} {}", capitalized(&next))).unwrap_or_default()
+}
+
 fn commits(entries: &[EntryAnswer]) -> String {
     let committed = Vec::from_iter(entries.iter().filter(|entry| entry.committed));
     let undecided = Vec::from_iter(entries.iter().filter(|entry| entry.may_be_committed));
@@ -61,7 +66,7 @@ fn commits(entries: &[EntryAnswer]) -> String {
     if committed.len() + undecided.len() < entries.len() {
         statements.push("no other entry is committed.".into());
     }
-    statements.into_iter().reduce(|text, next| format!("{text} {}", capitalized(&next))).unwrap_or_default()
+    joined(statements)
 }
 
 fn safe(entries: &[EntryAnswer]) -> String {

@@ -7,16 +7,16 @@ use alloc::vec::Vec;
 use raftarium_core::EntryId;
 
 use super::answer::{EntryAnswer, Role, ServerAnswer, State};
-use super::board::{Board, Members, Status, id_of};
+use super::board::{Board, Members, id_of};
 use super::elections::Electorate;
 use super::names::Names;
 use super::proof::{self, Goal, Opening};
 use super::situation::Preface;
 use super::stage::ManualWorld;
-use super::standing::{Commit, Standing};
+use super::standing::{Commit, Standing, copy};
 use super::step::Step;
 use crate::outlook::doubt::Doubt;
-use crate::outlook::log::{Log, majority};
+use crate::outlook::log::Log;
 use crate::outlook::{Fate, Outlook, Prospect};
 
 const UNREAD: &str = "A line was not understood, and it may describe other logs or steps.";
@@ -127,15 +127,9 @@ impl<'a> Futures<'a> {
     }
 
     fn entry(&self, id: EntryId, states: &[State], board: &Board, preface: &Preface) -> EntryAnswer {
-        let mut holders = Vec::new();
-        let mut copies = Vec::new();
-        for (state, name) in states.iter().zip(self.names.all()) {
-            if let Some(cell) = state.log.get(id.index.0 as usize - 1).filter(|cell| cell.term == id.term) {
-                holders.push(name.clone());
-                copies.push((state, cell));
-            }
-        }
-        let committed = copies.iter().any(|(_, cell)| cell.is_committed);
+        let copies = states.iter().zip(self.names.all()).filter_map(|(state, name)| Some((name, copy(state, id)?)));
+        let holders = copies.clone().map(|(name, _)| name.clone()).collect();
+        let committed = copies.clone().any(|(_, cell)| cell.is_committed);
 
         let Prospect { fate, reason, .. } = match &self.known {
             Ok((_, outlook)) => outlook.prospect(id),
@@ -150,23 +144,7 @@ impl<'a> Futures<'a> {
         // The steps still play, but an unread line may describe other logs, in which the entry has another fate.
         let (fate, reason) = if board.unread.is_empty() { (fate, reason) } else { (Fate::Unknown, UNREAD.into()) };
 
-        let members = states.iter().filter(|state| !state.is_outside).count();
-        let is_from_start = board.servers.iter().any(|server| server.entries().any(|(own, _)| own == id));
-        let standing = Standing {
-            fate,
-            commit: match copies.iter().any(|(state, _)| state.commit >= id.index) {
-                _ if copies.iter().all(|(_, cell)| cell.may_be_committed) => Commit::Undecided,
-                _ if !committed => Commit::No,
-                true => Commit::Counted,
-                false => Commit::Unnoticed,
-            },
-            is_on_majority: copies.iter().filter(|(state, _)| !state.is_outside).count() >= majority(members),
-            may_have_more_copies: is_from_start && board.servers.iter().any(|server| server.is_unknown),
-            has_changed_rule: !board.changes.is_empty(),
-            has_stated_role: board.servers.iter().any(|server| server.status != Status::Follower),
-        };
-        let verdict = if board.asks_about_commit() { standing.verdict_on_commit() } else { standing.verdict() };
-
+        let standing = Standing::of(id, fate, states, board);
         EntryAnswer {
             index: id.index,
             term: id.term,
@@ -174,7 +152,7 @@ impl<'a> Futures<'a> {
             committed,
             may_be_committed: standing.commit == Commit::Undecided,
             holders,
-            headline: preface.before_word(&format!("entry {} of term {} {verdict}.", id.index, id.term)),
+            headline: preface.before_word(&standing.statement(id, board)),
             reason,
             commitment: standing.commitment(),
             lost_by,

@@ -7,44 +7,79 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use super::board::{Board, Line, Status};
+use super::board::{Board, Line, Server, Status};
 use super::read::{Rows, is_in_word, is_status, raw_lines, read};
 
-/// Returns a text in which the server at a position has this status at the start. A new leader replaces the marked leader,
-/// unless the text gives the two different terms. `None` if the text is no board, or has no such server.
+/// The two marks of a server, which are independent: a leader can have crashed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Marks {
+    /// Whether it is the leader of its term.
+    pub leads: bool,
+    /// Whether it has crashed.
+    pub is_down: bool,
+}
+
+impl Marks {
+    const ALL: [Self; 4] = [
+        Self { leads: false, is_down: false },
+        Self { leads: true, is_down: false },
+        Self { leads: false, is_down: true },
+        Self { leads: true, is_down: true },
+    ];
+
+    /// Returns the marks of a server.
+    #[must_use]
+    pub fn of(server: &Server) -> Self {
+        Self { leads: server.is_marked_leader(), is_down: server.status == Status::Down }
+    }
+
+    /// Gives a server these marks.
+    pub const fn apply(self, server: &mut Server) {
+        server.has_led = self.leads && self.is_down;
+        server.status = match self {
+            Self { is_down: true, .. } => Status::Down,
+            Self { leads: true, .. } => Status::Leader,
+            Self { .. } => Status::Follower,
+        };
+    }
+}
+
+/// Returns a text in which the server at a position has these marks at the start. A new leader replaces the marked leader if
+/// both run or both have crashed, unless the text gives the two different terms. `None` if the text is no board, or has no such server.
 #[must_use]
-pub fn mark(text: &str, server: usize, status: Status) -> Option<String> {
+pub fn mark(text: &str, server: usize, marks: Marks) -> Option<String> {
     let board = read(text).ok()?;
     let term = board.servers.get(server)?.term;
 
     let mut text = String::from(text);
     for (position, other) in board.servers.iter().enumerate() {
         let has_other_term = term.is_some() && other.term.is_some() && other.term != term;
-        if status == Status::Leader && other.status == Status::Leader && position != server && !has_other_term {
-            text = with_status(&text, position, Status::Follower)?;
+        if marks.leads && Marks::of(other) == marks && position != server && !has_other_term {
+            text = with_marks(&text, position, Marks { leads: false, ..marks })?;
         }
     }
-    with_status(&text, server, status)
+    with_marks(&text, server, marks)
 }
 
-fn with_status(text: &str, server: usize, status: Status) -> Option<String> {
+fn with_marks(text: &str, server: usize, marks: Marks) -> Option<String> {
     let mut wanted = read(text).ok()?;
-    if core::mem::replace(&mut wanted.servers[server].status, status) == status {
+    if Marks::of(&wanted.servers[server]) == marks {
         return Some(text.into());
     }
+    marks.apply(&mut wanted.servers[server]);
 
     let mut edits = edits(text, &wanted, server).into_iter().map(|lines| lines.join("\n"));
     let edited = edits.find(|edited| read(edited).is_ok_and(|board| has_same_meaning(&board, &wanted)));
     Some(edited.unwrap_or_else(|| wanted.to_string()))
 }
 
-/// Returns the lines of each text that may give a server the status that it has on `wanted`.
+/// Returns the lines of each text that may give a server the marks that it has on `wanted`.
 fn edits(text: &str, wanted: &Board, server: usize) -> Vec<Vec<String>> {
-    let (name, status) = (&wanted.servers[server].name, wanted.servers[server].status);
+    let (name, marks) = (&wanted.servers[server].name, Marks::of(&wanted.servers[server]));
 
     // The sentence of an earlier mark gives way, so that the text doesn't grow with each click.
     let mut lines = raw_lines(text);
-    let earlier = [Status::Follower, Status::Leader, Status::Down].map(|status| sentence(name, status));
+    let earlier = Vec::from_iter(Marks::ALL.into_iter().flat_map(|marks| sentences(name, marks)));
     let mut first_step = wanted.lines.first().map_or(lines.len(), |line| line.number - 1).min(lines.len());
     if let Some(place) = (0..first_step).rfind(|place| earlier.contains(&lines[*place])) {
         lines.remove(place);
@@ -56,7 +91,7 @@ fn edits(text: &str, wanted: &Board, server: usize) -> Vec<Vec<String>> {
     // A further word would spoil the columns of a table.
     let place = rows.of_servers[server].saturating_sub(1);
     if let Some(row) = lines.get(place).filter(|row| !row.contains(['|', '\t', ';'])) {
-        for row in edited_rows(row, status) {
+        for row in edited_rows(row, marks) {
             let mut edited = lines.clone();
             edited[place] = row;
             edits.push(edited);
@@ -66,22 +101,24 @@ fn edits(text: &str, wanted: &Board, server: usize) -> Vec<Vec<String>> {
     // The last sentence about a server counts.
     let above_steps = lines[..first_step].iter().rposition(|line| !line.trim().is_empty()).map_or(0, |last| last + 1);
     for place in [rows.end.min(lines.len()), above_steps] {
-        let mut edited = lines.clone();
-        edited.insert(place, sentence(name, status));
-        edits.push(edited);
+        for sentence in sentences(name, marks) {
+            let mut edited = lines.clone();
+            edited.insert(place, sentence);
+            edits.push(edited);
+        }
     }
     edits
 }
 
-fn edited_rows(row: &str, status: Status) -> Vec<String> {
+fn edited_rows(row: &str, marks: Marks) -> Vec<String> {
     let (row, note) = row.split_at(row.find(" #").map_or(row.len(), |at| row[..at].trim_end().len()));
     let (row, bare) = (row.trim_end(), without_status(row));
-    let rows = match status {
-        Status::Follower => [bare.clone(), format!("{bare}   follower")],
-        Status::Leader => [bare.clone(), format!("{bare}   leader")],
-        // The row of a crashed leader still tells that it was the leader.
-        Status::Down if row.ends_with(char::is_alphabetic) => [format!("{row}, crashed"), format!("{bare}   crashed")],
-        Status::Down => [format!("{row}   crashed"), format!("{bare}   crashed")],
+    let role = if marks.leads { "leader" } else { "follower" };
+    let rows = if marks.is_down {
+        let gap = if row.ends_with(char::is_alphabetic) { ", " } else { "   " };
+        [format!("{row}{gap}crashed"), format!("{bare}   crashed"), format!("{bare}   {role}, crashed")].into()
+    } else {
+        Vec::from([bare.clone(), format!("{bare}   {role}")])
     };
     rows.into_iter().map(|row| row + note).collect()
 }
@@ -103,11 +140,13 @@ fn without_status(row: &str) -> String {
     rest.trim_end_matches([' ', ',']).into()
 }
 
-fn sentence(name: &str, status: Status) -> String {
-    match status {
-        Status::Follower => format!("{name} is a follower."),
-        Status::Leader => format!("{name} is the leader."),
-        Status::Down => format!("{name} has crashed."),
+/// Returns the sentences that may state these marks, the shortest first.
+fn sentences(name: &str, marks: Marks) -> Vec<String> {
+    let role = if marks.leads { "the leader" } else { "a follower" };
+    if marks.is_down {
+        Vec::from([format!("{name} has crashed."), format!("{name} is {role}, and has crashed.")])
+    } else {
+        Vec::from([format!("{name} is {role}.")])
     }
 }
 

@@ -82,13 +82,15 @@ pub use self::examples::{EXAMPLES, Example};
 use self::futures::Futures;
 pub use self::harm::{Harm, HarmKind, HarmProgress, HarmSearch, OwnRule};
 #[doc(hidden)]
-pub use self::mark::mark;
+pub use self::mark::{Marks, mark};
 use self::origin::Origin;
 pub(crate) use self::origin::OriginVerdict;
 #[doc(hidden)]
 pub use self::read::upgrade_from;
 pub use self::read::{ReadError, TEXT_MAX, Unread, Unused, read, upgrade};
 use self::situation::Situation;
+#[doc(hidden)]
+pub use self::situation::Situations;
 use self::stage::{Call, ManualWorld, Refusal, Report};
 #[doc(hidden)]
 pub use self::subject::Property;
@@ -153,7 +155,7 @@ impl Whiteboard {
             _ => ManualWorld::start(&board, &origin),
         };
 
-        let mut commitments = Commitments::of(&board);
+        let mut commitments = Commitments::of(&board).with_leaders(&origin.leaders);
         let start = match &stage {
             Ok(stage) => Frame::of(stage, Report::default(), &mut commitments),
             Err(_) => Frame { at: Instant::ZERO, states: board.states(), report: Report::default() },

@@ -160,6 +160,7 @@ fn server(voter: &ServerView, log: &Log, voters: &[&ServerView], indexes: &[LogI
         vote: voters.iter().position(|other| Some(other.id) == voter.vote).map(id_of),
         commit: voters.iter().any(|voter| voter.commit.0 > 0).then_some(commit),
         status,
+        has_led: false,
     }
 }
 

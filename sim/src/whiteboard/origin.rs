@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 
 use raftarium_core::Term;
 
-use super::board::{Board, Members, Server, Status, id_of};
+use super::board::{Board, Members, Server, id_of};
 use super::flaws::{self, Flaw};
 use super::history::{self, Facts, HistoryOutcome, Leader};
 use super::past::{Missed, Past};
@@ -34,6 +34,32 @@ pub(crate) enum OriginVerdict {
 
 impl Origin {
     pub(super) fn of(board: &Board) -> Self {
+        let origin = Self::with_marked_leaders(board);
+        let crashed = Vec::from_iter(board.servers.iter().filter(|server| server.has_led));
+        let is_refuted = matches!(origin.verdict, OriginVerdict::Impossible(_) | OriginVerdict::Contradictory(_));
+        let is_settled = match origin.verdict {
+            OriginVerdict::Possible(_) => true,
+            _ if is_refuted => crashed.iter().all(|server| server.term.is_some()),
+            // Without a history, the core can elect only one leader.
+            _ => origin.leaders.len() < 2,
+        };
+        if is_settled || crashed.is_empty() {
+            return origin;
+        }
+
+        // The search tries only a few terms for a crashed leader, so its failure proves nothing.
+        let mut plain = board.clone();
+        plain.servers.iter_mut().for_each(|server| server.has_led = false);
+        let mut origin = Self::with_marked_leaders(&plain);
+        if origin.history().is_some() {
+            origin.verdict = OriginVerdict::Unknown(
+                "The logs alone can arise, but the search has found no history in which the crashed server was the leader.",
+            );
+        }
+        origin
+    }
+
+    fn with_marked_leaders(board: &Board) -> Self {
         if let Some(flaw) = flaws::in_logs(board) {
             return Self { verdict: OriginVerdict::Contradictory(flaw), leaders: Vec::new(), past: Past::default() };
         }
@@ -157,7 +183,7 @@ fn history_of_logs(board: &Board, logs: &[Log], leaders: &[Leader]) -> Result<Ve
     }
 }
 
-/// Returns the leaders with their terms. A single leader without a term has several choices, with the earliest term first.
+/// Returns the leaders with their terms. The last leader without a term has several choices, with the earliest term first.
 fn choices_of_leaders(board: &Board, logs: &[Log]) -> Vec<Vec<Leader>> {
     let leader = |server: usize, term: Term| {
         let is_opposed = |other: &usize| {
@@ -167,17 +193,24 @@ fn choices_of_leaders(board: &Board, logs: &[Log]) -> Vec<Vec<Leader>> {
         Leader { server, term, opponents: (0..logs.len()).filter(is_opposed).collect() }
     };
 
-    let leading = Vec::from_iter((0..logs.len()).filter(|&server| board.servers[server].status == Status::Leader));
-    match leading[..] {
-        [only] if board.servers[only].term.is_none() => {
-            let newest = logs.iter().map(|log| log.last().term).max().unwrap_or_default();
-            let has_newest = newest.0 > 0 && logs.iter().all(|log| log.rank() <= logs[only].rank());
-            let terms = (newest.0 + u64::from(!has_newest)..).take(logs.len() + 1);
-            terms.map(|term| Vec::from([leader(only, Term(term))])).collect()
-        }
-        _ => {
-            let term = |server: usize| board.servers[server].term.unwrap_or(logs[server].last().term);
-            Vec::from([leading.iter().map(|&server| leader(server, term(server))).collect()])
-        }
-    }
+    // The last leader is a running one, if there is any. All others lead the term that they state, or that of their last entry.
+    let leading = Vec::from_iter((0..logs.len()).filter(|&server| board.servers[server].is_marked_leader()));
+    let running = Vec::from_iter(leading.iter().copied().filter(|&server| !board.servers[server].has_led));
+    let last = match (&running[..], &leading[..]) {
+        ([only], _) | ([], [only]) => Some(*only).filter(|only| board.servers[*only].term.is_none()),
+        _ => None,
+    };
+    let own_term = |server: usize| board.servers[server].term.unwrap_or(logs[server].last().term);
+    let all = |term_of_last| {
+        let term = |server| if Some(server) == last { term_of_last } else { own_term(server) };
+        Vec::from_iter(leading.iter().map(|&server| leader(server, term(server))))
+    };
+    let Some(last) = last else { return Vec::from([all(Term(0))]) };
+
+    let newest = logs.iter().map(|log| log.last().term).max().unwrap_or_default();
+    let has_newest = newest.0 > 0 && logs.iter().all(|log| log.rank() <= logs[last].rank());
+    let terms = (newest.0 + u64::from(!has_newest)..).take(logs.len() + 1).map(Term);
+    // A leader can have crashed long ago.
+    let long_ago = board.servers[last].has_led.then(|| own_term(last));
+    terms.chain(long_ago).map(all).collect()
 }

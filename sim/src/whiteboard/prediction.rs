@@ -1,13 +1,16 @@
 //! What a board asks a class: which of the answers its question means, and the servers or entries that the class can pick.
 //!
-//! The right choices are read from the [`Answer`], so a class is judged by the same facts that the headline states.
+//! The author's words only choose the topic, and they may ask for the opposite, as in "Which servers cannot win?". So a
+//! class picks for a question in our own words. The right choices are read from the [`Answer`], so the class is judged by
+//! the same facts that the headline states.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use raftarium_core::EntryId;
 use serde::{Deserialize, Serialize};
 
-use super::answer::{Answer, EntryAnswer};
+use super::answer::{Answer, EntryAnswer, ServerAnswer};
 use super::subject::Question;
 use super::{Property, Subject, Whiteboard};
 use crate::outlook::Fate;
@@ -49,8 +52,14 @@ pub struct Offer {
 pub struct Asked {
     /// `None` if nothing on the board selects an answer.
     pub topic: Option<Topic>,
-    /// The one entry that the question names.
-    pub entry: Option<EntryId>,
+    /// The different entries that fit the words of the question.
+    pub entries: Vec<EntryId>,
+    /// A sentence, if no log has the entry that the question names.
+    pub absence: Option<String>,
+    /// The property, if the question is about all entries.
+    pub property: Option<Property>,
+    /// The server, if the question is about a single candidate.
+    pub candidate: Option<usize>,
     /// Empty if the question has nothing to pick, as in "Can S5 win?".
     pub choices: Vec<Offer>,
 }
@@ -61,19 +70,37 @@ impl Asked {
     pub fn of(whiteboard: &Whiteboard, answer: &Answer) -> Self {
         let about = |topic| Self { topic: Some(topic), ..Self::default() };
         match whiteboard.asked(answer) {
-            Subject::Asked | Subject::All => Self::default(),
-            Subject::Elections => Self { choices: servers(answer), ..about(Topic::Election) },
-            Subject::Candidate(_) => about(Topic::Election),
-            Subject::Entry(entry) => Self { entry: Some(entry), ..about(Topic::Entries) },
             // A story is asked about its end, although the same words would ask about the logs before its first step.
-            Subject::Entries | Subject::AbsentEntry if whiteboard.awaits_story() => about(Topic::Steps),
+            Subject::Entries | Subject::EntriesWith(_) | Subject::AbsentEntry if whiteboard.awaits_story() => {
+                about(Topic::Steps)
+            }
             // "Which entries are missing?" is about entries, but not about any of our answers.
-            Subject::Entries if whiteboard.board.asked_property().is_none() => Self::default(),
-            Subject::Entries => Self { choices: entries(whiteboard, answer), ..about(Topic::Entries) },
-            Subject::AbsentEntry => about(Topic::Entries),
+            Subject::Asked | Subject::All | Subject::Entries => Self::default(),
+            Subject::Elections => Self { choices: servers(answer), ..about(Topic::Election) },
+            Subject::Candidate(server) => Self { candidate: Some(server), ..about(Topic::Election) },
+            Subject::EntriesWith(property) => {
+                Self { property: Some(property), choices: entries(answer, property), ..about(Topic::Entries) }
+            }
+            Subject::Entry(_) | Subject::NamedEntries | Subject::AbsentEntry => {
+                match whiteboard.named_entries(answer).unwrap_or(Ok(Vec::new())) {
+                    Ok(entries) => Self { entries, ..about(Topic::Entries) },
+                    Err(absence) => Self { absence: Some(absence), ..about(Topic::Entries) },
+                }
+            }
             Subject::Origin => about(Topic::Origin),
             Subject::Steps => about(Topic::Steps),
         }
+    }
+
+    /// Returns the question for which the picks are judged. `None` if there is nothing to pick.
+    #[must_use]
+    pub fn invitation(&self) -> Option<&'static str> {
+        Some(match (self.choices.first()?.choice, self.property) {
+            (Choice::Server(_), _) => "Pick the servers that can win.",
+            (Choice::Entry(_), Some(Property::Committed)) => "Pick the entries that are committed.",
+            (Choice::Entry(_), Some(Property::Safe)) => "Pick the entries that are safe.",
+            (Choice::Entry(_), Some(Property::CanBeLost) | None) => "Pick the entries that can be lost.",
+        })
     }
 
     /// Whether a class can pick this server or entry.
@@ -105,12 +132,15 @@ impl Whiteboard {
 }
 
 fn servers(answer: &Answer) -> Vec<Offer> {
-    let servers = answer.servers.iter().enumerate();
-    servers.map(|(position, server)| Offer { choice: Choice::Server(position), is_right: server.now.can_win }).collect()
+    let offer = |(position, server): (usize, &ServerAnswer)| {
+        // A candidate that has lost its term only has to time out again.
+        let is_right = if answer.can_win_now.contains(&server.name) { Some(true) } else { server.now.can_win };
+        Offer { choice: Choice::Server(position), is_right }
+    };
+    answer.servers.iter().enumerate().map(offer).collect()
 }
 
-fn entries(whiteboard: &Whiteboard, answer: &Answer) -> Vec<Offer> {
-    let property = whiteboard.board.asked_property().unwrap_or(Property::CanBeLost);
+fn entries(answer: &Answer, property: Property) -> Vec<Offer> {
     let offer = |entry: &EntryAnswer| {
         let is_safe = (entry.fate != Fate::Unknown).then_some(entry.fate == Fate::Safe);
         let is_right = match property {

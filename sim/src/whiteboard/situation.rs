@@ -7,6 +7,10 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
+use raftarium_core::Term;
+use serde::{Deserialize, Serialize};
+
+use super::Whiteboard;
 use super::answer::{Role, State};
 use super::board::{Board, Server};
 use crate::model::text::list;
@@ -18,6 +22,36 @@ pub(super) struct Situation<'a> {
     board: &'a Board,
     states: &'a [State],
     step: usize,
+    is_stated: bool,
+}
+
+/// The situation of each kind of answer as a sentence, for a page that shows it below the verdict.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Situations {
+    /// For who can win.
+    pub election: String,
+    /// For the fates of entries.
+    pub entries: String,
+    /// For whether the logs can arise.
+    pub origin: String,
+    /// For what the steps lead to.
+    pub steps: String,
+}
+
+impl Whiteboard {
+    /// Returns the situations at the current step, also for a board without prose.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn situations(&self) -> Situations {
+        let [now, start] = [self.situation(), self.situation_at_start()].map(|it| Situation { is_stated: true, ..it });
+        let sentence = |words: &str| capitalized(words.trim_start()) + ".";
+        Situations {
+            election: sentence(&now.of_election().words),
+            entries: sentence(&now.of_entries().words),
+            origin: sentence(&start.of_origin()),
+            steps: start.of_story().trim_start().into(),
+        }
+    }
 }
 
 /// The situation in a headline.
@@ -75,8 +109,8 @@ impl Board {
 
 impl<'a> Situation<'a> {
     /// `states` has the servers after `step` lines.
-    pub(super) const fn new(board: &'a Board, states: &'a [State], step: usize) -> Self {
-        Self { board, states, step }
+    pub(super) fn new(board: &'a Board, states: &'a [State], step: usize) -> Self {
+        Self { board, states, step, is_stated: board.has_prose() }
     }
 
     /// Returns the words that all situations share: the step, and the servers that run.
@@ -91,21 +125,24 @@ impl<'a> Situation<'a> {
 
     /// Returns the preface for a verdict on entries. A leader shows what is committed, and no partition changes a fate.
     pub(super) fn of_entries(&self) -> Preface {
-        self.preface(&format!(" and {}", self.leaders()))
+        match (self.crashed_leader(), &self.names_where(|state| state.role == Role::Down)[..]) {
+            (Some((_, term)), [_]) => self.preface(&format!(" as the leader of term {term}")),
+            _ => self.preface(&format!(" and {}", self.leaders())),
+        }
     }
 
     /// Returns the words after "These logs can arise".
     pub(super) fn of_origin(&self) -> String {
         match self.names_where(|state| state.role == Role::Leader)[..] {
-            _ if !self.board.has_prose() => String::new(),
-            [] => format!(" in a cluster of {}", self.size()),
+            _ if !self.is_stated => String::new(),
+            [] if self.crashed_leader().is_none() => format!(" in a cluster of {}", self.size()),
             _ => format!(" in a cluster of {} with {}", self.size(), self.leaders()),
         }
     }
 
     /// Returns the sentence after a verdict on the steps.
     pub(super) fn of_story(&self) -> String {
-        if self.board.has_prose() {
+        if self.is_stated {
             format!(" The steps begin with {}{}.", self.running(), self.network())
         } else {
             String::new()
@@ -114,7 +151,7 @@ impl<'a> Situation<'a> {
 
     fn preface(&self, further: &str) -> Preface {
         let words = match self.step {
-            _ if !self.board.has_prose() => String::new(),
+            _ if !self.is_stated => String::new(),
             step if self.has_played() => format!("after step {step}, with {}{further}", self.running()),
             _ => format!("with {}{further}", self.running()),
         };
@@ -152,10 +189,19 @@ impl<'a> Situation<'a> {
     fn leaders(&self) -> String {
         match &self.names_where(|state| state.role == Role::Leader)[..] {
             [] if self.has_played() => "no leader".into(),
+            [] if let Some((name, term)) = self.crashed_leader() => format!("{name} as the leader of term {term}"),
             [] => "no leader marked".into(),
             [leader] => format!("{leader} leading"),
             leaders => format!("{} as leaders", list(leaders)),
         }
+    }
+
+    /// Returns the name and the term of the last marked leader at the start, if it has crashed and no other server leads.
+    fn crashed_leader(&self) -> Option<(&str, Term)> {
+        let marked = self.board.servers.iter().zip(self.states).filter(|(server, _)| server.has_led);
+        let (server, state) = marked.max_by_key(|(_, state)| state.term)?;
+        let is_last = !self.has_played() && self.states.iter().all(|state| state.role != Role::Leader);
+        is_last.then_some((&server.name, state.term))
     }
 
     fn size(&self) -> String {

@@ -2,21 +2,27 @@
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
 
+use raftarium_core::EntryId;
+
+use super::answer::{Cell, State};
+use super::board::{Board, Server};
 use crate::model::reason::COMMIT_RULE;
 use crate::outlook::Fate;
+use crate::outlook::log::majority;
 
 /// The facts about one entry.
 #[derive(Clone, Copy)]
 pub(super) struct Standing {
-    pub(super) fate: Fate,
+    fate: Fate,
     pub(super) commit: Commit,
-    pub(super) is_on_majority: bool,
+    is_on_majority: bool,
     /// Whether the entry may also be in logs that the text doesn't show.
-    pub(super) may_have_more_copies: bool,
-    pub(super) has_changed_rule: bool,
-    /// Whether the text marks a leader, or a crashed server that may have been the leader.
-    pub(super) has_stated_role: bool,
+    may_have_more_copies: bool,
+    has_changed_rule: bool,
+    /// Whether the text marks a leader, which may have crashed.
+    has_marked_leader: bool,
 }
 
 /// Whether an entry is committed.
@@ -31,13 +37,44 @@ pub(super) enum Commit {
     No,
 }
 
+/// Returns a server's copy of an entry.
+pub(super) fn copy(state: &State, id: EntryId) -> Option<&Cell> {
+    state.log.get(id.index.0 as usize - 1).filter(|cell| cell.term == id.term)
+}
+
 impl Standing {
+    /// Collects the facts about an entry that some of the `states` have.
+    pub(super) fn of(id: EntryId, fate: Fate, states: &[State], board: &Board) -> Self {
+        let copies = Vec::from_iter(states.iter().filter_map(|state| Some((state, copy(state, id)?))));
+        let members = states.iter().filter(|state| !state.is_outside).count();
+        let is_from_start = board.servers.iter().any(|server| server.entries().any(|(own, _)| own == id));
+        Self {
+            fate,
+            commit: match copies.iter().any(|(state, _)| state.commit >= id.index) {
+                _ if copies.iter().all(|(_, cell)| cell.may_be_committed) => Commit::Undecided,
+                _ if copies.iter().all(|(_, cell)| !cell.is_committed) => Commit::No,
+                true => Commit::Counted,
+                false => Commit::Unnoticed,
+            },
+            is_on_majority: copies.iter().filter(|(state, _)| !state.is_outside).count() >= majority(members),
+            may_have_more_copies: is_from_start && board.servers.iter().any(|server| server.is_unknown),
+            has_changed_rule: !board.changes.is_empty(),
+            has_marked_leader: board.servers.iter().any(Server::is_marked_leader),
+        }
+    }
+
+    /// Returns the sentence about the entry, which begins in lower case.
+    pub(super) fn statement(self, id: EntryId, board: &Board) -> String {
+        let verdict = if board.asks_about_commit() { self.verdict_on_commit() } else { self.verdict() };
+        format!("entry {} of term {} {verdict}.", id.index, id.term)
+    }
+
     const fn is_committed(self) -> bool {
         matches!(self.commit, Commit::Counted | Commit::Unnoticed)
     }
 
     /// Answers "Can this entry be lost?", after the name of the entry.
-    pub(super) const fn verdict(self) -> &'static str {
+    const fn verdict(self) -> &'static str {
         match self.fate {
             Fate::Safe if self.is_committed() => "is committed, and safe",
             Fate::Safe => "is safe: no leader can replace it",
@@ -53,7 +90,7 @@ impl Standing {
     }
 
     /// Answers "Is this entry committed?", after the name of the entry.
-    pub(super) const fn verdict_on_commit(self) -> &'static str {
+    const fn verdict_on_commit(self) -> &'static str {
         match (self.commit, self.fate) {
             (Commit::Undecided, Fate::Safe) => "is safe, but the logs can't tell whether it is committed",
             (Commit::Undecided, _) => "may be committed: the logs can't tell",
@@ -79,7 +116,7 @@ impl Standing {
             (Commit::Undecided, Fate::Safe) => format!(
                 "Safe is not the same as committed. The logs don't show whether a leader has copied this entry, or a \
                  later entry, to a majority during the entry's own term (§5.4.2). It helps to state {}.",
-                if self.has_stated_role { "a commit index" } else { "the leader" }
+                if self.has_marked_leader { "a commit index" } else { "the leader" }
             ),
             (Commit::Undecided, _) if self.may_have_more_copies => {
                 "Without all logs, the whiteboard can't tell whether it is committed.".into()

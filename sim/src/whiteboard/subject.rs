@@ -7,12 +7,14 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raftarium_core::{EntryId, LogIndex, Term};
+use serde::{Deserialize, Serialize};
 
 use super::answer::Answer;
 use super::board::Board;
 use super::names::{after_any, take_number};
 use super::read::{asks, command, is_in_word, sentences};
 use crate::model::address::position;
+use crate::model::order::Order;
 
 /// As in "Who can win?" and "Why is there no leader?".
 const ELECTION_WORDS: [&str; 8] =
@@ -25,7 +27,7 @@ const PROPERTIES: [(Property, &[&str]); 3] = [
 ];
 
 /// What a question wants to know about entries.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Property {
     /// Whether they are committed, or may be applied.
     Committed,
@@ -68,22 +70,6 @@ impl Board {
     #[must_use]
     pub fn asks_about_commit(&self) -> bool {
         self.asked_property() == Some(Property::Committed)
-    }
-
-    /// Returns the entry in words such as "entry 2" or "index 2 of term 3". Of several entries at that index, it takes the one
-    /// with the most copies. `None` if the question names no entry of the logs.
-    #[must_use]
-    pub fn asked_entry(&self) -> Option<EntryId> {
-        self.questions().into_iter().find_map(Question::entry_at_start)
-    }
-
-    /// Like [`asked_entry`](Self::asked_entry), but also finds the entries of steps, and an entry by its command. The error
-    /// is a sentence which says that the named entry is in no log.
-    #[must_use]
-    pub fn asked_entry_in(&self, answer: &Answer) -> Option<Result<EntryId, String>> {
-        // A later question about one entry doesn't displace "Which entries are committed?".
-        let mut questions = self.questions().into_iter().take_while(|question| !question.is_about_all_entries());
-        questions.find_map(|question| question.entry_in(answer))
     }
 
     /// Returns the position of the server that the question asks about.
@@ -158,37 +144,26 @@ impl<'a> Question<'a> {
         self.tails().find_map(after_verb).or(only)
     }
 
-    fn entry_at_start(self) -> Option<EntryId> {
-        self.tails().find_map(|words| {
-            let (index, term) = index_and_term(words)?;
-            let place = usize::try_from(index).ok()?.checked_sub(1)?;
-            let copies = self.board.servers.iter().filter_map(|server| server.log.get(place));
-            let terms =
-                Vec::from_iter(copies.map(|entry| entry.term).filter(|own| term.is_none_or(|term| *own == term)));
-            let most = terms.iter().max_by_key(|term| terms.iter().filter(|other| other == term).count())?;
-            Some(EntryId::new(LogIndex(index), *most))
-        })
-    }
-
-    /// Returns the one entry that the sentence names, or a sentence which says that it is in no log.
-    pub(super) fn entry_in(self, answer: &Answer) -> Option<Result<EntryId, String>> {
+    /// Returns each different entry that fits the words "entry 2", "index 2 of term 3" or "x=1", at the start or now. The
+    /// sentence may narrow its subject in ways that we don't read, as in "S5's entry at index 2". The error is a sentence
+    /// which says that no log has such an entry.
+    pub(super) fn entries_in(self, answer: &Answer) -> Option<Result<Vec<EntryId>, String>> {
         if self.is_about_all_entries() {
             return None;
         }
-        let Some((index, term)) = self.tails().find_map(index_and_term) else { return self.entry_by_command(answer) };
+        let Some((index, term)) = self.tails().find_map(index_and_term) else { return self.entries_by_command(answer) };
 
-        let at_start = self.entry_at_start().filter(|entry| entry.index.0 == index && index >= self.board.first_index);
-        let fitting =
-            answer.entries.iter().filter(|entry| entry.index.0 == index && term.is_none_or(|term| entry.term == term));
-        let current =
-            fitting.max_by_key(|entry| entry.holders.len()).map(|entry| EntryId::new(entry.index, entry.term));
+        let at_start = self.board.servers.iter().flat_map(|server| server.entries().skip(self.board.hidden()));
+        let now = answer.entries.iter().map(|entry| EntryId::new(entry.index, entry.term));
+        let fits = |id: &EntryId| id.index == LogIndex(index) && term.is_none_or(|term| id.term == term);
+        let entries = different(at_start.map(|(id, _)| id).chain(now).filter(fits));
 
         let of_term = term.map(|term| format!(" of term {term}")).unwrap_or_default();
-        Some(at_start.or(current).ok_or_else(|| format!("No log shows entry {index}{of_term}.")))
+        Some(if entries.is_empty() { Err(format!("No log shows entry {index}{of_term}.")) } else { Ok(entries) })
     }
 
-    /// Finds the newest entry with the command in "Is x=1 committed?".
-    fn entry_by_command(self, answer: &Answer) -> Option<Result<EntryId, String>> {
+    /// Finds the entries with the command in "Is x=1 committed?".
+    fn entries_by_command(self, answer: &Answer) -> Option<Result<Vec<EntryId>, String>> {
         // "Can a client read x=1?" is not about the fate of an entry.
         if !self.is_about_entries() {
             return None;
@@ -200,8 +175,9 @@ impl<'a> Question<'a> {
 
             let cells = answer.servers.iter().flat_map(|server| &server.state.log);
             let copies = cells.filter(|cell| cell.command.split(' ').any(|own| own == word));
-            if let Some(cell) = copies.max_by_key(|cell| (cell.term, cell.index)) {
-                return Some(Ok(EntryId::new(cell.index, cell.term)));
+            let entries = different(copies.map(|cell| EntryId::new(cell.index, cell.term)));
+            if !entries.is_empty() {
+                return Some(Ok(entries));
             }
             // A longer key may be one of Raft's variables, as in "commitIndex=2".
             if key.len() == 1 {
@@ -216,6 +192,14 @@ impl<'a> Question<'a> {
         let words = self.sentence.rsplit(':').next().unwrap_or_default();
         [0].into_iter().chain(words.match_indices(' ').map(|(space, _)| space + 1)).map(|start| &words[start..])
     }
+}
+
+/// Returns each entry once, by index and term.
+fn different(entries: impl Iterator<Item = EntryId>) -> Vec<EntryId> {
+    let mut entries = Vec::from_iter(entries);
+    entries.order_by_key(|id| (id.index, id.term));
+    entries.dedup();
+    entries
 }
 
 /// Reads "entry 2" or "index 2 of term 3" at the start of a text.

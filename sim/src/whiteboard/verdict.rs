@@ -11,9 +11,10 @@ use raftarium_core::EntryId;
 
 use super::Whiteboard;
 use super::answer::Answer;
-use super::entries::losses;
+use super::entries::{joined, losses};
 use super::situation::capitalized;
 use super::stage::effects::{Change, Effect};
+use super::standing::Standing;
 use super::step::Deed;
 use super::subject::{Property, Question};
 use crate::model::rule::Rule;
@@ -54,6 +55,12 @@ pub enum Subject {
     Origin,
     /// What the steps lead to.
     Steps,
+    /// The fates of the different entries that fit the question, such as those at one index.
+    #[doc(hidden)]
+    NamedEntries,
+    /// Which entries have this property.
+    #[doc(hidden)]
+    EntriesWith(Property),
 }
 
 impl Whiteboard {
@@ -75,13 +82,13 @@ impl Whiteboard {
     }
 
     fn subject_of(&self, question: Question<'_>, answer: &Answer) -> Option<Subject> {
-        let entry = question.entry_in(answer);
+        let entry = question.entries_in(answer);
         let has_story = self.last_played().is_some();
 
-        if let Some(Ok(entry)) = entry {
-            Some(Subject::Entry(entry))
-        } else if question.is_about_all_entries() && question.property().is_some() {
-            Some(Subject::Entries)
+        if let Some(Ok(entries)) = &entry {
+            Some(if let [only] = entries[..] { Subject::Entry(only) } else { Subject::NamedEntries })
+        } else if let Some(property) = question.property().filter(|_| question.is_about_all_entries()) {
+            Some(Subject::EntriesWith(property))
         } else if question.is_about_election() {
             // "Who can win after S1 crashes?" is not about S1.
             let candidate = question.server().filter(|_| !question.has(&["who", "which", "servers", "nodes"]));
@@ -95,14 +102,24 @@ impl Whiteboard {
         } else if question.property().is_none() && question.has(&ORIGIN_WORDS) {
             Some(Subject::Origin)
         } else {
-            question.is_about_entries().then_some(Subject::Entries)
+            let property = question.property().or_else(|| self.board.asked_property());
+            question.is_about_entries().then(|| property.map_or(Subject::Entries, Subject::EntriesWith))
         }
+    }
+
+    /// Returns the entries that the first question with a subject names, or a sentence which says that no log has them.
+    pub(super) fn named_entries(&self, answer: &Answer) -> Option<Result<Vec<EntryId>, String>> {
+        self.board
+            .questions()
+            .into_iter()
+            .find(|question| self.subject_of(*question, answer).is_some())?
+            .entries_in(answer)
     }
 
     /// States the answer about a subject, with the caveats that could reverse it.
     pub(super) fn verdict(&self, subject: Subject, answer: &Answer) -> String {
         let mut sentences = self.board.caveats();
-        sentences.insert(0, self.statement(subject, self.board.asked_property(), answer));
+        sentences.insert(0, self.statement(subject, self.named_entries(answer), answer));
         sentences.join(" ")
     }
 
@@ -111,7 +128,7 @@ impl Whiteboard {
         let mut statements = Vec::new();
         for question in self.board.questions() {
             let Some(subject) = self.subject_of(question, answer) else { continue };
-            let statement = self.statement(subject, question.property(), answer);
+            let statement = self.statement(subject, question.entries_in(answer), answer);
             if !statements.contains(&statement) {
                 statements.push(statement);
             }
@@ -119,28 +136,33 @@ impl Whiteboard {
         statements.into_iter().skip(1).collect()
     }
 
-    fn statement(&self, subject: Subject, property: Option<Property>, answer: &Answer) -> String {
+    /// `named` has the entries of the question.
+    fn statement(&self, subject: Subject, named: Option<Result<Vec<EntryId>, String>>, answer: &Answer) -> String {
         let election = &answer.election.headline;
-        let about_entries = answer.about_entries(property.unwrap_or(Property::CanBeLost));
+        let about_entries = answer.about_entries(self.board.asked_property().unwrap_or(Property::CanBeLost));
         match subject {
             Subject::Asked | Subject::All => format!("{election} {}", capitalized(&losses(&answer.entries))),
             Subject::Elections => election.clone(),
             Subject::Candidate(server) => answer.servers.get(server).map_or(election, |it| &it.headline).clone(),
             Subject::Entries => about_entries.into(),
-            Subject::Entry(id) => match answer.entry(id) {
-                Some(entry) => entry.headline.clone(),
-                None => {
-                    let absence = format!("entry {} of term {} is in no server’s log now.", id.index, id.term);
-                    self.situation().of_entries().before_word(&absence)
-                }
+            Subject::EntriesWith(property) => answer.about_entries(property).into(),
+            Subject::Entry(id) => self.about_each(&[id], answer),
+            Subject::NamedEntries | Subject::AbsentEntry => match named {
+                Some(Ok(entries)) => self.about_each(&entries, answer),
+                Some(Err(absence)) => absence,
+                None => about_entries.into(),
             },
-            Subject::AbsentEntry => {
-                let mut questions = self.board.questions().into_iter();
-                questions.find_map(|question| question.entry_in(answer)?.err()).unwrap_or_else(|| about_entries.into())
-            }
             Subject::Origin => answer.origin.headline.clone(),
             Subject::Steps => self.end_of_story() + &self.situation_at_start().of_story(),
         }
+    }
+
+    fn about_each(&self, entries: &[EntryId], answer: &Answer) -> String {
+        let statement = |&id: &EntryId| match answer.entry(id) {
+            Some(entry) => Standing::of(id, entry.fate, self.states(), &self.board).statement(id, &self.board),
+            None => format!("entry {} of term {} is in no server’s log now.", id.index, id.term),
+        };
+        self.situation().of_entries().before_word(&joined(entries.iter().map(statement).collect()))
     }
 
     fn end_of_story(&self) -> String {

@@ -79,9 +79,10 @@ fn the_short_answer_of_a_story_keeps_its_point() {
 fn the_question_selects_the_answer() {
     let entry = |index, term| Subject::Entry(EntryId::new(LogIndex(index), Term(term)));
     for (question, steps, subject) in [
-        ("Can entry 2 be lost?", "", entry(2, 2)),
+        ("Can entry 2 of term 2 be lost?", "", entry(2, 2)),
+        ("Can entry 2 be lost?", "", Subject::NamedEntries),
         ("Is entry 3 safe?", "S1 wins term 7\nS1 appends x=1", entry(3, 7)),
-        ("Is entry 2 safe?", "S3 wins\nS3 replicates to all", entry(2, 2)),
+        ("Is entry 2 of term 2 safe?", "S3 wins\nS3 replicates to all", entry(2, 2)),
         ("Which entries are safe?", "", Subject::Entries),
         ("Can S2 become leader?", "", Subject::Candidate(1)),
         ("Who wins after S1 crashes?", "S1 crashes", Subject::Elections),

@@ -21,6 +21,7 @@ mod starts;
 mod stories;
 mod unread;
 mod verdicts;
+mod wordings;
 
 use raftarium_kit::Random;
 use raftarium_sim::whiteboard::{Answer, Outcome, Whiteboard, read};

@@ -2,7 +2,7 @@
 
 use raftarium_sim::notation::Mark;
 use raftarium_sim::outlook::Fate;
-use raftarium_sim::whiteboard::{Answer, EntryAnswer, Status, mark};
+use raftarium_sim::whiteboard::{Answer, EntryAnswer, Marks, mark};
 
 use super::{played, whiteboard};
 
@@ -134,23 +134,30 @@ fn stated_terms_tell_as_much_as_a_stated_leader() {
 
 #[test]
 fn with_an_introduction_each_figure_needs_at_most_one_click() {
-    let after_click = |introduction: &str, logs: &str, question: &str, status| {
+    let after_click = |introduction: &str, logs: &str, question: &str, is_down| {
         let text = format!("{introduction}\n{}\n{question}", logs.replace(" (leader)", "").replace(" leader\n", "\n"));
-        played(&mark(&text, 0, status).expect("a text"))
+        played(&mark(&text, 0, Marks { leads: true, is_down }).expect("a text"))
     };
 
-    let six =
-        after_click("Here, S1 is the leader in term 3.", FIGURE_6, "Which entries are committed?", Status::Leader);
+    let six = after_click("Here, S1 is the leader in term 3.", FIGURE_6, "Which entries are committed?", false);
     assert!(six.verdict.ends_with("entries 1 to 7 are committed. No other entry is committed."), "{}", six.verdict);
 
-    let seven = after_click("The leader of term 8 has just failed.", FIGURE_7, "Who can win?", Status::Down);
+    let seven = after_click("The leader of term 8 has just failed.", FIGURE_7, "Who can win?", true);
     assert_eq!(seven.can_win_now, ["(a)", "(c)", "(d)"]);
 
     let (introduction, question) = ("S5 crashes; S1 restarts, and is elected in term 4.", "Is entry 2 committed?");
-    let c = after_click(introduction, FIGURE_8_C, question, Status::Leader);
-    assert!(c.verdict.ends_with("is not committed: it is on a majority, and can still be lost."), "{}", c.verdict);
-    let e = after_click(introduction, FIGURE_8_E, question, Status::Leader);
-    assert!(e.verdict.ends_with("entry 2 of term 2 is committed, and safe."), "{}", e.verdict);
+    let c = after_click(introduction, FIGURE_8_C, question, false);
+    assert!(
+        c.verdict.contains("term 2 is not committed: it is on a majority, and can still be lost."),
+        "{}",
+        c.verdict
+    );
+    let e = after_click(introduction, FIGURE_8_E, question, false);
+    assert!(
+        e.verdict.contains("entry 2 of term 2 is committed, and safe. Entry 2 of term 3 is doomed"),
+        "{}",
+        e.verdict
+    );
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Public questions about Raft. The copied text must contain the answer and its reason.
 
+use raftarium_sim::whiteboard::prediction::Asked;
 use raftarium_sim::whiteboard::{EXAMPLES, Form, Outcome, Subject};
 
 use super::whiteboard;
@@ -151,20 +152,18 @@ fn a_lost_disk_can_cost_a_committed_entry() {
 #[test]
 fn a_question_above_or_below_the_logs_names_its_subject() {
     let cases = [
-        ("Can entry 1 be lost?", Some((1, 1)), None),
-        ("Was entry 2 committed? Can S4 become leader?", Some((2, 2)), Some(3)),
-        ("S1 has entry 3. Is index 2 of term 3 doomed?", Some((2, 3)), None),
-        ("Can entry 7 be lost?", None, None),
+        ("Can entry 1 be lost?", &[(1, 1)][..], None),
+        ("Was entry 2 committed? Can S4 become leader?", &[(2, 2), (2, 3)], Some(3)),
+        ("S1 has entry 3. Is index 2 of term 3 doomed?", &[(2, 3)], None),
+        ("Can entry 7 be lost?", &[], None),
     ];
     let logs = "S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3";
-    for (question, entry, server) in cases {
+    for (question, entries, server) in cases {
         for text in [format!("{question}\n{logs}"), format!("{logs}\n{question}")] {
-            let board = raftarium_sim::whiteboard::read(&text).expect("a board");
-            assert_eq!(
-                (board.asked_entry().map(|id| (id.index.0, id.term.0)), board.asked_server()),
-                (entry, server),
-                "{text}"
-            );
+            let whiteboard = whiteboard(&text);
+            let named = Asked::of(&whiteboard, &whiteboard.answer()).entries;
+            let named = Vec::from_iter(named.iter().map(|id| (id.index.0, id.term.0)));
+            assert_eq!((&named[..], whiteboard.board().asked_server()), (entries, server), "{text}");
         }
     }
 }

@@ -1,7 +1,9 @@
 //! Prose changes no log, each verdict beside it states its situation, and one click puts that situation right.
 
 use raftarium_kit::{Part, Random, test_in_two_parts};
-use raftarium_sim::whiteboard::{Answer, Board, EXAMPLES, Form, Property, Status, Subject, Whiteboard, mark, read};
+use raftarium_sim::whiteboard::{
+    Answer, Board, EXAMPLES, Form, Marks, Property, Status, Subject, Whiteboard, mark, read,
+};
 
 use super::{played, random_logs, whiteboard};
 
@@ -131,18 +133,18 @@ fn a_mark_changes_one_status_and_keeps_the_other_lines(part: Part) {
         for _ in 0..4 {
             let mut wanted = board(&text);
             let server = random.index(wanted.servers.len());
-            let status = random.choose(&[Status::Leader, Status::Down, Status::Follower]);
-            let marked = mark(&text, server, status).expect("a text");
-            let case = format!("RAFTARIUM_SEEDS={seed}..{}\n{text}\n--- {server} {status:?}\n{marked}", seed + 1);
+            let marks = Marks { leads: random.one_in(2), is_down: random.one_in(2) };
+            let marked = mark(&text, server, marks).expect("a text");
+            let case = format!("RAFTARIUM_SEEDS={seed}..{}\n{text}\n--- {server} {marks:?}\n{marked}", seed + 1);
 
             let term = wanted.servers[server].term;
-            for other in wanted.servers.iter_mut().filter(|other| other.status == Status::Leader) {
+            for other in wanted.servers.iter_mut().filter(|other| Marks::of(other) == marks) {
                 let is_deposed = term.is_some() && other.term.is_some() && other.term != term;
-                if status == Status::Leader && !is_deposed {
-                    other.status = Status::Follower;
+                if !is_deposed {
+                    Marks { leads: false, ..marks }.apply(other);
                 }
             }
-            wanted.servers[server].status = status;
+            marks.apply(&mut wanted.servers[server]);
             assert_eq!(board(&marked).to_string(), wanted.to_string(), "{case}");
 
             // The server and a former leader each have one line.
@@ -163,17 +165,21 @@ fn states_situation(headline: &str, answer: &Answer) -> bool {
 
 #[test]
 fn a_mark_reads_as_if_the_author_had_written_it() {
-    for (text, status, marked) in [
-        ("S1: 1 2 # old\nS2: 1", Status::Down, "S1: 1 2   crashed # old\nS2: 1"),
-        ("S1: 1 2   leader\nS2: 1", Status::Down, "S1: 1 2   leader, crashed\nS2: 1"),
-        ("S1 (leader): 1 2\nS2: 1", Status::Follower, "S1: 1 2\nS2: 1"),
-        ("S1: 1 2\nS2: 1 leader", Status::Leader, "S1: 1 2   leader\nS2: 1"),
-        ("S1, S2: 1\n\nS2 wins", Status::Down, "S1, S2: 1\nS1 has crashed.\n\nS2 wins"),
-        ("S1, S2: 1\nS1 has crashed.", Status::Follower, "S1, S2: 1"),
+    let [follower, leader, crashed, crashed_leader] =
+        [(false, false), (true, false), (false, true), (true, true)].map(|(leads, is_down)| Marks { leads, is_down });
+    for (text, marks, marked) in [
+        ("S1: 1 2 # old\nS2: 1", crashed, "S1: 1 2   crashed # old\nS2: 1"),
+        ("S1: 1 2   leader\nS2: 1", crashed_leader, "S1: 1 2   leader, crashed\nS2: 1"),
+        ("S1: 1 2   crashed\nS2: 1", crashed_leader, "S1: 1 2   leader, crashed\nS2: 1"),
+        ("S1: 1 2   leader, crashed\nS2: 1", crashed, "S1: 1 2   crashed\nS2: 1"),
+        ("S1 (leader): 1 2\nS2: 1", follower, "S1: 1 2\nS2: 1"),
+        ("S1: 1 2\nS2: 1 leader", leader, "S1: 1 2   leader\nS2: 1"),
+        ("S1, S2: 1\n\nS2 wins", crashed, "S1, S2: 1\nS1 has crashed.\n\nS2 wins"),
+        ("S1, S2: 1\nS1 has crashed.", follower, "S1, S2: 1"),
     ] {
-        assert_eq!(mark(text, 0, status).as_deref(), Some(marked));
+        assert_eq!(mark(text, 0, marks).as_deref(), Some(marked));
     }
-    assert_eq!((mark("S1: 1", 1, Status::Down), mark("Why?", 0, Status::Down)), (None, None));
+    assert_eq!((mark("S1: 1", 1, crashed), mark("Why?", 0, crashed)), (None, None));
 }
 
 #[test]
@@ -187,9 +193,10 @@ fn exercises_get_the_right_verdict_after_their_clicks() {
         let mut marked = text.to_owned();
         for (click, name) in clicks.split(',').filter_map(|click| click.trim().split_once(' ')) {
             let server = || pasted.servers.iter().position(|server| server.name == name).expect(name);
+            let marks = || Marks::of(&board(&marked).servers[server()]);
             let edited = match click {
-                "leader" => mark(&marked, server(), Status::Leader),
-                "crashed" => mark(&marked, server(), Status::Down),
+                "leader" => mark(&marked, server(), Marks { leads: true, ..marks() }),
+                "crashed" => mark(&marked, server(), Marks { is_down: true, ..marks() }),
                 _ => pasted.unread.iter().find(|it| it.line.to_string() == name).map(|it| it.make_note(&marked)),
             };
             marked = edited.expect(text);
@@ -282,5 +289,55 @@ fn the_end_of_a_broken_sentence_is_no_row() {
     for end in ["3.", "S4.", "index 2.", "node 4."] {
         let after = board(&format!("The last thing that the leader has seen is\n{end}\n{logs}"));
         assert_eq!((after.servers, after.unread, after.unused.len()), (board(logs).servers, Vec::new(), 1), "{end}");
+    }
+}
+
+#[test]
+fn what_a_crashed_leader_had_committed_stays_committed() {
+    let others = "S2: 1 2 4\nS3: 1 2 4\nS4: 1\nS5: 1 3";
+    for first in [
+        "S1: 1 2 4 leader, crashed",
+        "S1 (crashed, leader): 1 2 4",
+        "S1: 1 2 4 leader, crashed, term 4, commit 3",
+        "S1 is the leader.\nS1 has crashed.\nS1: 1 2 4",
+        "Leader: 1 2 4 down",
+    ] {
+        let answer = whiteboard(&format!("Which entries are committed?\n{first}\n{others}")).answer();
+        assert!(answer.verdict.starts_with("Entries 1 to 3 are committed."), "{first}: {}", answer.verdict);
+        assert!(answer.verdict.contains("crashed as the leader of term 4"), "{first}: {}", answer.verdict);
+        assert_eq!(answer.can_win_now, ["S2", "S3"], "{first}");
+    }
+
+    let unmarked = whiteboard(&format!("Which entries are committed?\nS1: 1 2 4 crashed\n{others}")).answer();
+    assert!(unmarked.verdict.contains("the logs can't tell"), "{}", unmarked.verdict);
+}
+
+/// A crash in the row is the same as a crash in the first step.
+fn a_crashed_leader_has_the_answers_of_a_leader_that_crashes(part: Part) {
+    for seed in part.seeds(0..2_000, 150) {
+        let random = &mut Random::new(seed);
+        let servers = random.choose(&[3, 4, 5]);
+        let bare = super::text(&random_logs(random, servers, 4, 5), "");
+        let server = random.index(servers);
+        let [running, crashed] = [false, true].map(|is_down| mark(&bare, server, Marks { leads: true, is_down }));
+
+        let by_step = whiteboard(&format!("{}\nS{} crashes", running.expect("a text"), server + 1)).answer();
+        let in_row = whiteboard(&crashed.expect("a text")).answer();
+        if by_step.possible == Some(true) {
+            assert_eq!(claims(&in_row), claims(&by_step), "RAFTARIUM_SEEDS={seed}..{}\n{bare}\n{server}", seed + 1);
+        }
+    }
+}
+test_in_two_parts!(a_crashed_leader_has_the_answers_of_a_leader_that_crashes);
+
+#[test]
+fn a_crashed_leader_can_have_a_successor_or_be_long_gone() {
+    for text in [
+        "S1: 1 1 leader, crashed\nS2: 1 1 leader\nS3: 1",
+        "S1: 1 2 leader, crashed\nS2: 1 2\nS3: 1\nS4: 1\nS5: 1 3 leader",
+        "S1: 1 leader, crashed\nS2: 1 2\nS3: 1 2",
+    ] {
+        let answer = played(&format!("{text}\nS1 restarts"));
+        assert_eq!(answer.possible, Some(true), "{text}");
     }
 }

@@ -7,7 +7,7 @@ use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raftarium_core::LogIndex;
+use raftarium_core::{EntryId, LogIndex};
 
 use super::page::{Form, Page};
 use crate::model::text::{count, list};
@@ -51,7 +51,10 @@ impl Whiteboard {
         }
 
         let mut page = Page::new(form, &self.verdict(subject, &answer), &answer);
-        page.reasons(subject, &answer);
+        match self.named_entries(&answer) {
+            Some(Ok(entries)) if subject == Subject::NamedEntries => page.reasons_of_each(&entries, &answer),
+            _ => page.reasons(subject, &answer),
+        }
         if subject == Subject::Origin {
             self.news_of_asked_term(&mut page, &answer);
         }
@@ -175,7 +178,7 @@ impl Page<'_> {
                 let reason = answer.servers.get(server).map_or(&answer.election.reason, |server| &server.reason);
                 self.sentences(&[cluster, reason]);
             }
-            Subject::Entries => {
+            Subject::Entries | Subject::EntriesWith(_) | Subject::NamedEntries => {
                 self.sentences(&[cluster, "An entry is safe when no server without it can win an election (§5.4)."]);
                 self.fates(&answer.entries);
             }
@@ -195,6 +198,19 @@ impl Page<'_> {
                 }
             }
             Subject::Steps | Subject::AbsentEntry => self.paragraph(cluster),
+        }
+        self.end_list();
+    }
+
+    /// Writes the size of the cluster, and the fate of each entry with its reason and its proofs.
+    fn reasons_of_each(&mut self, entries: &[EntryId], answer: &Answer) {
+        self.paragraph(&answer.cluster);
+        for entry in entries.iter().filter_map(|id| answer.entry(*id)) {
+            let title = format!("Entry {} of term {}:", entry.index, entry.term);
+            let reasons = format!("On {}. {} {}", list(&entry.holders), entry.reason, entry.commitment);
+            self.item("-", &title, reasons.trim_end());
+            self.proof("It is lost like this:", &entry.lost_by);
+            self.proof("It is committed like this:", &entry.committed_by);
         }
         self.end_list();
     }

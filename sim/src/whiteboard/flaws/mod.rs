@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use raftarium_core::{EntryId, LogIndex, NodeId, Term};
 
 use super::answer::Place;
-use super::board::{Board, Server, Status, id_of};
+use super::board::{Board, Server, id_of};
 use super::history::{Leader, Obstacle};
 use crate::model::address::position;
 use crate::outlook::log::{Log, majority};
@@ -64,7 +64,7 @@ impl Flaw {
             | Self::TwoLeaders { servers, .. } => {
                 // Questions take the leader's log as given.
                 let rows = servers.into_iter().map(position);
-                rows.max_by_key(|&row| (board.servers[row].status != Status::Leader, conflicts(board, row)))
+                rows.max_by_key(|&row| (!board.servers[row].is_marked_leader(), conflicts(board, row)))
             }
             Self::UnsafeCommit { .. } | Self::TooFewCopies { .. } | Self::TooFewVotes { .. } | Self::NoElection(_) => {
                 None

@@ -41,6 +41,8 @@ const FILLERS: [&str; 12] = ["", "is", "the", "of", "has", "for", "now", "a", "c
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Facts {
     pub(super) status: Option<Status>,
+    /// The stated role. It stays when the server is down.
+    pub(super) leads: Option<bool>,
     pub(super) term: Option<u64>,
     pub(super) commit: Option<u64>,
     /// The text that begins with the name of the candidate.
@@ -99,6 +101,7 @@ impl Facts {
     /// Adds further facts, which win where both say something.
     pub(super) fn add(&mut self, newer: Self) {
         self.status = newer.status.or(self.status);
+        self.leads = newer.leads.or(self.leads);
         self.term = newer.term.or(self.term);
         self.commit = newer.commit.or(self.commit);
         self.vote = newer.vote.or(self.vote.take());
@@ -136,9 +139,11 @@ impl Facts {
 
         for (status, words) in STATUSES {
             let Some(rest) = after_any(text, words) else { continue };
-            // A leader that has crashed no longer leads.
             if self.status != Some(Status::Down) {
                 self.status = Some(status);
+            }
+            if status != Status::Down {
+                self.leads = Some(status == Status::Leader);
             }
             return Some(rest);
         }

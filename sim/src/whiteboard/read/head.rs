@@ -120,6 +120,6 @@ pub(super) fn is_id(name: &str) -> bool {
 }
 
 /// Whether a server with this name leads, unless its row says otherwise.
-pub(super) fn implies_leader(name: &str) -> bool {
+pub(crate) fn implies_leader(name: &str) -> bool {
     after_word(name, "leader").is_some()
 }

@@ -54,6 +54,7 @@ pub(super) use self::cluster::Rows;
 use self::cluster::WrittenCluster;
 pub(super) use self::commands::{COMMAND_MAX, command, is_no_op, quoted};
 pub(super) use self::facts::is_status;
+pub(super) use self::head::implies_leader;
 pub(super) use self::prose::{asks, sentences};
 pub(super) use self::roster::needs_role;
 pub(super) use self::row::UNKNOWN;

@@ -78,8 +78,10 @@ impl Written {
         };
 
         // Without a comma, the role in "voted for S1 crashed" has stayed with the name.
-        let status = Facts::of_phrase(rest).and_then(|facts| facts.status).unwrap_or_else(|| self.status());
-        Ok(Server { name: name.clone(), log, term, vote, commit, status, is_unknown: self.is_unknown })
+        let later = Facts::of_phrase(rest).unwrap_or_default();
+        let status = later.status.unwrap_or_else(|| self.status());
+        let has_led = status == Status::Down && later.leads.or(facts.leads).unwrap_or_else(|| implies_leader(name));
+        Ok(Server { name: name.clone(), log, term, vote, commit, status, is_unknown: self.is_unknown, has_led })
     }
 
     pub(super) const fn error(&self, problem: String) -> ReadError {

@@ -60,7 +60,8 @@ impl ManualWorld {
         }
 
         for ((id, server), &term) in stage.ids().zip(&board.servers).zip(&origin.past.terms) {
-            if server.status != Status::Leader && (stage.term(id) < term || stage.leads(id)) {
+            let leads = origin.leaders.iter().any(|leader| id_of(leader.server) == id);
+            if !leads && (stage.term(id) < term || stage.leads(id)) {
                 stage.reach_term(id, term)?;
                 stage.restart(id)?;
             }
