@@ -242,13 +242,13 @@ test("the result of the exam leads back to the lessons", async (t) => {
   await answers(page).getByText("Nobody can win").click();
   await panel(page).getByText("” is not right.").waitFor();
   await person.goTo("Learn");
-  await person.button("Result of the exam").click();
+  await person.pickOnMap("Go further", "Result of the exam");
   const rows = page.getByRole("dialog").getByRole("row");
   assert.match(await rows.first().innerText(), /6\. A lost vote\s+✗ wrong\s+Lesson 7/, "wrong answers come first");
   await person.button("Repeat lesson 7").click();
   await page.getByText("What must be on disk", { exact: true }).waitFor();
   await person.goTo("Learn");
-  await person.button("Result of the exam").click();
+  await person.pickOnMap("Go further", "Result of the exam");
   await person.button("6. A lost vote").click();
   await page.getByText("A lost vote", { exact: true }).waitFor();
 });
@@ -261,7 +261,7 @@ test("on a phone, the exam says what it is, and its result asks before it delete
   assert.equal(await page.locator(".course-parts > span").count(), 12);
 
   await person.goTo("Learn");
-  await person.button("Result of the exam").click();
+  await person.pickOnMap("Go further", "Result of the exam");
   const linesOf = (text) =>
     page.getByRole("dialog").getByText(text).evaluate((element) => {
       const range = document.createRange();

@@ -127,7 +127,18 @@ export class Person {
   /** Goes to "Learn", and chooses an item for teachers. */
   async teach(name) {
     await this.goTo("Learn");
-    await this.page.getByRole("region", { name: "For teachers" }).getByRole("button", { name }).click();
+    await this.pickOnMap("For teachers", name);
+  }
+
+  /** Chooses an item from a menu of the map. */
+  async pickOnMap(menu, name) {
+    await this.button(menu).click();
+    await this.page.getByRole("group", { name: menu }).getByRole("button", { name }).click();
+  }
+
+  /** Returns the card of a part on the map, which shows its stations after a press. */
+  part(number) {
+    return this.button(new RegExp(`^${number} · `));
   }
 
   /** Opens a file with the menu "Share". `file` is a path, or a name with a text. */

@@ -47,6 +47,7 @@ test("a link shows the whole lesson after the tour, also after a reload", async 
 
 test("a lecture shows the whole lesson, even in a tab that has skipped its recap", async (t) => {
   const { page } = await openWith(visit, t, AFTER_TOUR, "#learn");
+  await page.getByRole("button", { name: /^2 · / }).click();
   await page.getByRole("button", { name: /^Lesson 2:/ }).press("Enter");
   await shows(page, "#lesson=02-choosing-a-leader&step=5");
 

@@ -74,6 +74,7 @@ test("a student of 0.1.6 keeps the step and the solved task, and a tab keeps ski
   await page.getByRole("img", { name: step.position }).first().waitFor();
 
   await person.goTo("Learn");
+  await person.part(1).click();
   await page.getByRole("button", { name: /^Task 1:.*done$/ }).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -43,9 +43,10 @@ test("the addresses of 0.1.3 open", async (t) => {
 
 test("the progress, the practice, the answers and the lectures of 0.1.3 are there", async (t) => {
   const { page, person, problems } = await openWith(visit, t, saved, "#learn");
+  await person.part(1).click();
   await person.button(/^Attack 1: .* done$/).waitFor();
   await person.button(/^Lesson 1: .* done$/).waitFor();
-  await person.button(/^Exam 11 of 12 exercises are left/).waitFor();
+  await person.button(/^Exam .* 11 of 12 left/).waitFor();
   await person.button("Continue with lesson 3").click();
   await page.waitForURL(/#lesson=03-copying-the-log&step=8$/);
 
@@ -161,7 +162,7 @@ async function openWithFile(t, name) {
 }
 
 // The later samples continue the work of the first sample, and have finished more of the course.
-const FINISHED = [/^Raft in ten minutes.* done/, /^Attack 1: .* done$/, /^Lesson 1: .* done$/];
+const FINISHED = [/^The tour .* done/, /^Attack 1: .* done$/, /^Lesson 1: .* done$/];
 
 for (const { name, stations } of [
   { name: "data/work-files/0.1.4-early.json", stations: [] },
@@ -172,7 +173,8 @@ for (const { name, stations } of [
   test(`the progress, the practice, the lectures and the code in ${name} are there`, async (t) => {
     const isFile = "format" in sample(name);
     const { page, person, problems } = await (isFile ? openWithFile(t, name) : openWith(visit, t, sample(name), "#learn"));
-    for (const station of [/^Exam 10 of 12/, ...stations]) await person.button(station).waitFor();
+    await person.part(1).click();
+    for (const station of [/^Exam .* 10 of 12/, ...stations]) await person.button(station).waitFor();
 
     for (const [address, part] of [
       ["#teach", person.button(/“School” \(0 parts\)/)],

@@ -132,7 +132,7 @@ test("the result of the exam has the chosen answers, also after another visit", 
   await person.lesson.getByText("is not right.").waitFor();
   await page.reload();
   await person.goTo("Learn");
-  await person.button("Result of the exam").click();
+  await person.pickOnMap("Go further", "Result of the exam");
   await person.button("6. A lost vote").waitFor();
   const teacher = await meet(visit, t, new URL(await send(person, "Student 1")).hash);
   await teacher.page.getByRole("row", { name: "6. A lost vote 1 of 1 Nobody can win" }).waitFor();

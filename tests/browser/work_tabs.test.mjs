@@ -96,7 +96,8 @@ test(`three tabs with reloads lose no work (RAFTARIUM_SEEDS=${SEED})`, async (t)
 
   for (const tab of tabs) {
     await tab.showMap();
-    await tab.sees("10 of 12 exercises are left");
+    await tab.sees("10 of 12 left");
+    await tab.button(/^1 · /).click();
     await tab.button(/^Attack 1: .* done$/).waitFor();
     assert.deepEqual(tab.problems, []);
   }
@@ -114,7 +115,7 @@ test("the button that resets the exam appears only after the rows above it", asy
     new MutationObserver(countRows).observe(document.body, { childList: true, subtree: true });
   });
 
-  await tab.button("Result of the exam").click();
+  for (const name of ["Go further", "Result of the exam"]) await tab.button(name).click();
   await tab.button("Delete my 1 answer…").waitFor();
 
   assert.equal(await tab.page.evaluate(() => globalThis.firstRows), 12);
@@ -124,7 +125,7 @@ test("a tab that has missed all events neither undoes a reset nor erases new wor
   const [stale, other] = await openTabs(t, 2);
   await stale.answerExercise("16-a-lost-vote", "Nobody can win");
   await stale.answerQuestion(`${LECTURE}&part=5`);
-  await other.sees("11 of 12 exercises are left");
+  await other.sees("11 of 12 left");
   await stale.page.evaluate(() => (globalThis.isFrozen = true));
 
   await other.visit(`${LECTURE}&part=end`);
@@ -132,7 +133,7 @@ test("a tab that has missed all events neither undoes a reset nor erases new wor
   await other.button("Delete and start again").click();
   await other.finishLesson("02-choosing-a-leader");
   await other.showMap();
-  await other.button("Result of the exam").click();
+  for (const name of ["Go further", "Result of the exam"]) await other.button(name).click();
   await other.button("Delete my 1 answer…").click();
   await other.button("Delete and start again").click();
   await eventually("the exam is reset", async () => !(await stale.stored())[COURSE].includes("16-a-lost-vote"));

@@ -5,11 +5,13 @@
 //!
 //! `run.rs` plays a run, and the simulator's `Strip` chooses and draws its moments. The `facts.rs` of the run decide which
 //! `labels.rs` and `notes.rs` it gets. `figure.rs` puts these parts together, and `fit.rs` makes the pictures narrow enough.
+//! `map.rs` draws the small pictures on the map of the course.
 
 mod facts;
 mod figure;
 mod fit;
 mod labels;
+mod map;
 mod notes;
 mod run;
 #[cfg(test)]
@@ -24,6 +26,7 @@ use serde_json::Value;
 use self::figure::Figure;
 
 const FIGURES: &str = "web/finish/figures";
+const MAP: &str = "static/map.txt";
 
 fn main() -> io::Result<()> {
     let folder = in_repository(FIGURES);
@@ -35,7 +38,7 @@ fn main() -> io::Result<()> {
     for (name, html) in &drawn {
         fs::write(folder.join(name), html)?;
     }
-    Ok(())
+    fs::write(in_repository(MAP), map::draw_all()?)
 }
 
 /// Returns the HTML of all figures, by the names of their files.

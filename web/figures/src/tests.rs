@@ -1,6 +1,6 @@
 use serde_json::{Value, json};
 
-use super::{FIGURES, Figure, draw_all, entries, in_repository, main, read_folder};
+use super::{FIGURES, Figure, MAP, draw_all, entries, in_repository, main, map, read_folder};
 
 /// Returns the figure of an entry with one run.
 fn draw(board: &[&str], facts: &Value) -> String {
@@ -24,6 +24,9 @@ fn generated_figures_are_up_to_date() {
     let mut outdated = Vec::from_iter(drawn.keys().filter(|name| stored.get(*name) != drawn.get(*name)));
     outdated.extend(stored.keys().filter(|name| !drawn.contains_key(*name)));
     assert!(outdated.is_empty(), "These figures are out of date. Run `cargo xtask generate`: {outdated:?}");
+
+    let is_current = std::fs::read_to_string(in_repository(MAP)).ok() == Some(map::draw_all().expect("the lessons"));
+    assert!(is_current, "The pictures of the map are out of date. Run `cargo xtask generate`.");
 }
 
 #[test]

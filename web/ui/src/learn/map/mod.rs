@@ -8,8 +8,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser::focus;
+use crate::browser::{fetch, focus};
 use crate::common::header::{Tab, places};
+use crate::common::library::chapters::{Chapters, use_chapters};
 use crate::common::library::files::use_list;
 use crate::common::library::shelf::Card;
 use crate::progress::Progress;
@@ -33,6 +34,12 @@ struct Course<'a> {
     /// Both lists are empty while they load.
     attacks: &'a [Card],
     lessons: &'a [Card],
+    chapters: &'a Chapters,
+    /// A line of SVG for the tour, for each part and for the exam. `web/figures` draws them.
+    pictures: &'a str,
+    /// The number of the part whose contents are shown.
+    open_part: u32,
+    onopen: Callback<u32>,
 }
 
 /// Returns the whole page.
@@ -44,7 +51,12 @@ pub(crate) fn page(state: &State) -> Html {
 fn Map(Props { progress, notice }: &Props) -> Html {
     let dispatch = &use_dispatch();
     let (attacks, lessons) = (use_list(Shelf::Attacks), use_list(Shelf::Lessons));
-    use_effect_with((), |()| focus(TITLE));
+    let (chapters, pictures, opened) = (use_chapters(), use_state_eq(String::new), use_state_eq(|| None));
+    let setter = pictures.setter();
+    use_effect_with((), move |()| {
+        focus(TITLE);
+        fetch::text("map.txt", move |text| setter.set(text.filter(|it| it.starts_with("<svg")).unwrap_or_default()));
+    });
 
     let onkeydown = {
         let dispatch = dispatch.clone();
@@ -56,7 +68,23 @@ fn Map(Props { progress, notice }: &Props) -> Html {
     };
     let failure = attacks.as_ref().err().or(lessons.as_ref().err()).or(notice.as_ref().map(|notice| &notice.text));
     let [attacks, lessons] = [&attacks, &lessons].map(|list| list.as_ref().map_or(&[][..], |list| &list.cards));
-    let course = Course { dispatch, progress, next: Station::next(progress), attacks, lessons };
+    let next = Station::next(progress);
+    let open_part = opened.unwrap_or(match next {
+        Station::Attack(part) | Station::Lesson(part) | Station::Task(part) => part,
+        Station::Tour | Station::Exam | Station::End => 1,
+    });
+    let onopen = Callback::from(move |part| opened.set(Some(part)));
+    let course = Course {
+        dispatch,
+        progress,
+        next,
+        attacks,
+        lessons,
+        chapters: &chapters,
+        pictures: &pictures,
+        open_part,
+        onopen,
+    };
 
     html! {
         <>
@@ -66,7 +94,8 @@ fn Map(Props { progress, notice }: &Props) -> Html {
                     <p class="notice wrong" role="alert">{ failure }</p>
                 }
                 <h2 id={TITLE} tabindex="-1">{ "Learn Raft" }</h2>
-                <div class="levels">{ course.go_on() }{ course.path() }</div>
+                { course.go_on() }
+                { course.path() }
                 { course.beyond() }
             </main>
         </>

@@ -1,4 +1,4 @@
-//! The main button of the map, and the path from the tour to the exam.
+//! The main button of the map, and the path from the tour to the exam, with a card for each part.
 
 use yew::prelude::*;
 
@@ -9,6 +9,19 @@ use crate::progress::{EXERCISES, LESSONS};
 use crate::state::{Action, OpenAction, PlaceAction, PracticeAction, Wanted, latest, on};
 
 const TOUR_TITLE: &str = "Raft in ten minutes";
+/// The question that each part answers.
+const QUESTIONS: [&str; LESSONS as usize] = [
+    "How many servers must store a write?",
+    "How do servers agree on one leader?",
+    "How does a write reach every log?",
+    "Who may lead after a crash?",
+    "What if there are two leaders?",
+    "Can an entry on a majority be lost?",
+    "What must a server never forget?",
+    "What prevents double writes and stale reads?",
+    "How do you add or remove a server?",
+    "Why can a safe cluster still stall?",
+];
 
 impl Course<'_> {
     /// Returns the card with the next station, and the one button that continues the course.
@@ -68,56 +81,98 @@ impl Course<'_> {
             Some(place) => html! { <tour::Stop {place} /> },
             None => self.aside(Station::Tour).into(),
         };
-        let face = html! { <><strong>{ TOUR_TITLE }</strong>{ " " }<small>{ "The tour · " }{ aside }</small></> };
-        self.row("▶", &[Station::Tour], self.button(Station::Tour, face))
+        let face = self.face(0, "The tour".into(), TOUR_TITLE, aside);
+        self.card(&[Station::Tour], self.button(Station::Tour, face))
     }
 
     fn part(&self, number: u32) -> Html {
         let stations = Station::of_part(number);
-        let [attack, lesson, task] = stations;
-        let (attack_title, lesson_title) = (title(self.attacks, number), title(self.lessons, number));
+        let left = stations.iter().filter(|station| !station.is_done(self.progress));
+        let minutes: u32 = left.clone().map(|station| station.minutes(self.progress)).sum();
+        let pip =
+            |station: &Station| html! { <i class={classes!(station.is_done(self.progress).then_some("is-done"))} /> };
+        let progress = html! {
+            <>
+                <span class="pips" aria-hidden="true">{ for stations.iter().map(pip) }</span>
+                { match left.count() {
+                    0 => "✓ done".to_owned(),
+                    3 => format!("{minutes} min"),
+                    left => format!("{} of 3 done", 3 - left),
+                } }
+            </>
+        };
 
-        let step = |station: Station, name: String, verb: &'static str| {
+        let name = format!("{number} · {}", title(self.lessons, number));
+        let (is_open, onclick) = (self.open_part == number, self.onopen.reform(move |_| number));
+        let content = html! {
+            <>
+                <button type="button" class="part" aria-expanded={is_open.to_string()} {onclick}>
+                    { self.face(number as usize, name, QUESTIONS[number as usize - 1], progress) }
+                </button>
+                if is_open {
+                    { self.contents(number) }
+                }
+            </>
+        };
+        self.card(&stations, content)
+    }
+
+    /// Returns the ways into a part: its chapter of the article, and its three stations.
+    fn contents(&self, number: u32) -> Html {
+        let [attack, lesson, task] = Station::of_part(number);
+        let step = |station: Station, kind: &str, verb: &'static str, title: &str| {
             let face = html! {
                 <>
-                    <span class="unseen">{ name }{ " " }</span>
-                    <span>{ verb }</span>{ " " }<small>{ self.aside(station) }</small>
+                    <span class="unseen">{ format!("{kind} {number}: ") }</span>
+                    <strong>{ verb }</strong>{ " " }<span>{ title }</span>{ " " }<small>{ self.aside(station) }</small>
                 </>
             };
             self.button(station, face)
         };
-        let content = html! {
-            <>
-                <strong>{ lesson_title }</strong>
-                { step(attack, format!("Attack {number}: {attack_title}"), "Break it") }
-                { step(lesson, format!("Lesson {number}: {lesson_title}"), "Learn it") }
-                { step(task, format!("Task {number}:"), "Try it") }
-            </>
-        };
-        self.row(&number.to_string(), &stations, content)
+
+        html! {
+            <div class="contents" role="group" aria-label={format!("Part {number}")}>
+                if let Some(chapter) = self.chapters.of_lesson(number) {
+                    <a class="station" href={chapter.address()}>
+                        <strong>{ "Read it" }</strong>{ " " }<span>{ chapter.title() }</span>{ " " }
+                        <small>{ "in the article" }</small>
+                    </a>
+                }
+                { step(attack, "Attack", "Break it", title(self.attacks, number)) }
+                { step(lesson, "Lesson", "Learn it", title(self.lessons, number)) }
+                { step(task, "Task", "Try it", "A task on a live cluster") }
+            </div>
+        }
     }
 
     fn exam(&self) -> Html {
         let minutes = Station::Exam.minutes(self.progress);
         let aside = match self.progress.open_exercises().count() as u32 {
-            0 => format!("✓ You have answered all {EXERCISES} exercises."),
-            EXERCISES => format!("{EXERCISES} exercises, {minutes} min."),
-            left => format!("{left} of {EXERCISES} exercises are left, {minutes} min."),
+            0 => format!("✓ all {EXERCISES} answered"),
+            EXERCISES => format!("{EXERCISES} exercises, {minutes} min"),
+            left => format!("{left} of {EXERCISES} left, {minutes} min"),
         };
-        let face = html! { <><strong>{ "Exam" }</strong>{ " " }<small>{ aside }</small></> };
-        self.row("★", &[Station::Exam], self.button(Station::Exam, face))
+        let face = self.face(LESSONS as usize + 1, "Exam".into(), "Have you understood it?", aside.into());
+        self.card(&[Station::Exam], self.button(Station::Exam, face))
     }
 
-    /// Returns a row of the path, whose `sign` stands on the line.
-    fn row(&self, sign: &str, stations: &[Station], content: Html) -> Html {
+    /// Returns the contents of the card at this position on the path.
+    fn face(&self, position: usize, name: String, question: &'static str, progress: Html) -> Html {
+        // The pictures come with the page, like its style sheets.
+        let picture = self.pictures.lines().nth(position).map(|svg| Html::from_html_unchecked(svg.to_owned().into()));
+        html! {
+            <>
+                <span class="thumbnail" aria-hidden="true">{ picture }</span>
+                <small class="name">{ name }</small>{ " " }<strong>{ question }</strong>{ " " }
+                <small class="so-far">{ progress }</small>
+            </>
+        }
+    }
+
+    fn card(&self, stations: &[Station], content: Html) -> Html {
         let is_finished = stations.iter().all(|station| station.is_done(self.progress));
         let is_here = stations.contains(&self.next);
-        html! {
-            <li class={classes!(is_finished.then_some("finished"), is_here.then_some("here"))}>
-                <span class="number" aria-hidden="true">{ if is_finished { "✓" } else { sign } }</span>
-                { content }
-            </li>
-        }
+        html! { <li class={classes!(is_finished.then_some("finished"), is_here.then_some("here"))}>{ content }</li> }
     }
 
     fn button(&self, station: Station, face: Html) -> Html {
