@@ -57,7 +57,7 @@ test("links lead to the public address, or say that they work only on this compu
   assert.equal(await scan(page), SITE + LECTURE);
   assert.equal(await page.getByRole("figure").getByText(ONLY_HERE).count(), 0);
   await go(page, "#whiteboard");
-  await person.button(/^Copy as an answer/).click();
+  await person.button(/^Share/).click();
   await page.getByText(`${SITE}#whiteboard`).waitFor();
 });
 

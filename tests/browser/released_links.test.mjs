@@ -43,11 +43,11 @@ test("a stored link to a whiteboard opens whole", async (t) => {
   await board.answered();
 
   assert.match(await board.logs.inputValue(), /^Who wins\?\nalpha: 1 2\(x=1\) 4\n.*omega: 1 3$/s);
-  assert.match(await board.step.innerText(), /^omega wins with beta gamma\s+Entry 2 is on three disks\./);
+  assert.match(await board.step.innerText(), /omega wins with beta gamma\s+Entry 2 is on three disks\./);
   await page.getByText(/^delta doesn't get the vote of beta/).first().waitFor();
   assert.match(await board.copy("Copy the Markdown"), /^(?!.*Which entries can be lost)### delta can't win/s);
-  await board.press("Can an entry be lost?");
-  assert.match(await board.answer("Can an entry be lost?").innerText(), /Entry 2 of term 2/);
+  await board.table.locator(".cell.selected").first().click();
+  await board.answer.getByText(/Entry 2 of term 2/).waitFor();
   assert.deepEqual(problems, []);
 });
 

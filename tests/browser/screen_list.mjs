@@ -47,7 +47,7 @@ export const SCREENS = {
     await person.page.getByRole("button", { name: /do with it/ }).click();
     await person.button("Step through").waitFor();
   }],
-  map: ["#learn", (person) => person.button(/^Lesson 3: Copying the log/).waitFor()],
+  map: ["#learn", (person) => person.button(/^3 · Copying the log/).waitFor()],
   practice: ["#practice=1.winners.1", (person) => person.button("Check").click()],
   lecture: ["#lecture=raft-in-50-minutes", ({ page }) => page.locator("main.slide").waitFor()],
   "exercise-form": [RUN, (person) => person.teach("Make an exercise from your run…")],
@@ -143,7 +143,7 @@ export const SCREENS = {
   "whiteboard-unread": onWhiteboard("on-a-majority", async (board) => {
     await board.steps.fill("partition S1 S3\nS2 crashs");
     await board.step.getByText("Not understood").waitFor();
-    await board.press("Partition");
+    for (const name of ["Add a step", "Partition"]) await board.press(name);
   }),
   "whiteboard-harm": onWhiteboard("on-a-majority", async (board) => {
     await board.logs.fill("3 servers\nvoters compare: nothing");
@@ -151,7 +151,7 @@ export const SCREENS = {
     await board.press("What goes wrong?");
     await board.table.getByText(/^lacks committed entry/).waitFor();
   }),
-  "whiteboard-copy": onWhiteboard("on-a-majority&entry=2-2&answer=entry", (board) => board.press("Copy as an answer")),
+  "whiteboard-copy": onWhiteboard("on-a-majority&entry=2-2&answer=entry", (board) => board.press("Share")),
   // Logs of real clusters.
   logs: ["#your-cluster", (person) => person.button("Choose logs").waitFor()],
   outage: ["#your-cluster", async (person) => {

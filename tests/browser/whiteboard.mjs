@@ -32,6 +32,7 @@ export class Whiteboard {
     this.steps = page.getByRole("textbox", { name: "Then", exact: true });
     this.table = page.getByRole("table", { name: "Logs by index" });
     this.step = page.getByRole("status", { name: "This step" });
+    this.answer = page.getByRole("region", { name: "The answer" });
     this.whatIf = page.getByRole("button", { name: /^What if …/ });
     this.verdict = page.getByRole("region", { name: "What goes wrong?" });
   }
@@ -46,9 +47,10 @@ export class Whiteboard {
     return this.table.getByRole("button", { name: `${server} index ${index}, ${more}` });
   }
 
-  /** Returns the open answer, if it has this title. @param {string} name */
-  answer(name) {
-    return this.page.getByRole("region", { name, exact: true });
+  /** Chooses one of the questions that each board answers. @param {string} name */
+  async ask(name) {
+    await this.press("Another question");
+    await this.page.getByRole("group", { name: "Questions" }).getByRole("button", { name }).click();
   }
 
   /** Waits until the answers belong to the text. */
@@ -98,7 +100,7 @@ export class Whiteboard {
    * @param {string} [form]
    */
   async copy(button, form) {
-    await this.press("Copy as an answer");
+    await this.press("Share");
     if (form) await this.button(form).click();
     await this.button(button).click();
     await this.page.getByText("Copied.").waitFor();

@@ -53,7 +53,7 @@ test("a proof is walked step by step, and its link shows the same on a phone", a
   await phone.page.getByText("Step 1 of 2").waitFor();
   await phone.board.cell("S2", 2, "term 2").waitFor();
 
-  await phone.board.button("Type or paste logs").tap();
+  await phone.board.logs.tap();
   await phone.board.paste(example("figure-7"));
   await eventually("the pasted logs are on the screen", async () => (await phone.board.table.boundingBox()).y > 0);
 });
@@ -99,6 +99,8 @@ test("cells change by keyboard and by touch, and Undo restores the typed text", 
   await board.button("Raise the term").tap();
   await board.cell("b", 2).tap();
   await board.button("Remove the entry").tap();
+  await board.ask("Who can win?");
+  await board.button("Change").tap();
   await board.button("Add a server").tap();
   await board.table.getByRole("button", { name: /^c term/ }).tap();
   await board.button("Leader").tap();
@@ -113,7 +115,7 @@ test("messages wait for a click, and a bad line says why", async (t) => {
   const { page, board } = await open(t, "#whiteboard");
   await board.logs.focus();
   await board.paste("S1: 1\nS2: 1\nS3: 1 1");
-  for (const name of ["S1 times out", "Drop S1 to S3", "Deliver S1 to S2", "Deliver S2 to S1"]) await board.press(name);
+  for (const name of ["Add a step", "S1 times out", "Drop S1 to S3", "Deliver S1 to S2", "Deliver S2 to S1"]) await board.press(name);
   await board.table.getByRole("button", { name: /^S1 leader/ }).waitFor();
   assert.equal(await board.steps.inputValue(), "S1 times out\ndrop S1 -> S3\ndeliver S1 -> S2\ndeliver S2 -> S1");
 
@@ -153,7 +155,7 @@ test("names and notes stay text", async (t) => {
   await board.step.getByText(markup).waitFor();
   assert.equal(await page.locator("main :is(img, script)").count(), 0);
 
-  await board.press("Copy as an answer");
+  await board.press("Share");
   await board.button("Pictures").click();
   await page.getByRole("dialog").getByRole("img").evaluate((image) => image.decode());
   const [download] = await Promise.all([page.waitForEvent("download"), board.button("Save as PNG").click()]);
@@ -173,7 +175,7 @@ test("the card of an entry on all disks says that it is safe, and leads to the w
 test("homework gets its answer as pasted, and only a conditional answer beside a line that is not understood", async (t) => {
   const homework = "Consider these logs:\nS1 (leader): 1 2\nS2: 1 2\nS3: 1\nWhich entries are committed? Explain.";
   const { page, board } = await openBoard(visit, t, { text: homework });
-  const verdict = page.getByRole("region", { name: "What is committed?" }).getByText("Entries 1 to 2 are committed.");
+  const verdict = board.answer.getByText("Entries 1 to 2 are committed.");
   const condition = page.getByText("For the logs as drawn:");
 
   await verdict.waitFor();

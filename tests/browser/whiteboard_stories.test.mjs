@@ -32,6 +32,7 @@ test("the page stops at a line that is not understood, until it is replaced or a
 
 test("buttons partition, heal, read, add and remove, and the table shows the sides and the members", async (t) => {
   const { page, board } = await openBoard(visit, t, { text: "S1 wins\nS1 appends x=1\nS1 replicates to all" });
+  await board.press("Add a step");
   await board.press("Partition");
   await page.getByRole("group", { name: "One side of the partition" }).getByRole("button", { name: "S3" }).tap();
   await board.addStep("Cut it off from the others");
@@ -57,6 +58,7 @@ for (const size of [{ width: 1280, height: 720 }, PHONE]) {
     const { board } = await openBoard(visit, t, { text: "5 servers\nS1 wins", size });
     const buttons = ["S1", "Partition", "Back"].map((name) => board.button(name));
     const places = () => Promise.all(buttons.map((button) => button.boundingBox()));
+    await board.press("Add a step");
     await board.button("S1").tap();
     const first = await places();
 
@@ -72,13 +74,13 @@ test("“Who can win?” shows crashed voters and cast votes", async (t) => {
   const { page, board } = await openBoard(visit, t, { text: "S1: 1 crashed\nS2: 1 crashed\nS3: 1" });
   const votes = page.getByRole("group", { name: "Votes" });
   const marks = (row) => votes.locator("tbody tr").nth(row).getByRole("img").evaluateAll((all) => all.map((it) => it.ariaLabel));
-  await board.press("Who can win?");
-  await page.getByRole("region", { name: "Who can win?" }).getByText(/^Nobody can win now/).waitFor();
+  await board.ask("Who can win?");
+  await board.answer.getByText(/^Nobody can win now/).waitFor();
   assert.deepEqual(await marks(2), ["crashed", "crashed", "yes"]);
 
   await board.paste("5 servers\nS1 times out\nS2 times out\ndeliver S1 -> S3");
   await page.getByText("Step 3 of 3").waitFor();
-  await board.press("Who can win?");
+  await board.ask("Who can win?");
   await board.button("S2 can win 3 of 5").waitFor();
   assert.deepEqual(await marks(0), ["has voted for it", "has voted for another", "has voted for it", "yes", "yes"]);
 });
@@ -94,7 +96,7 @@ test("the copy begins with the verdict, and has the other answers only on reques
   assert.match(copied.split("\n")[0], /can still be lost/);
   assert.doesNotMatch(copied, /Who can win/);
 
-  await board.press("Copy as an answer");
+  await board.press("Share");
   await page.getByLabel("All three answers").check();
   await page.getByRole("group", { name: "Preview" }).getByText(/Who can win/).waitFor();
 });

@@ -41,7 +41,7 @@ test("a changed rule gives a harmful run, which Raft's own rule stops", async (t
   await reader.board.button("Play it with Raft’s rule").waitFor();
   assert.equal(await reader.board.steps.inputValue(), run);
 
-  await board.press("Add your own steps");
+  await board.press("Add a step");
   await board.addStep("S1 crashes");
   await board.verdict.waitFor({ state: "detached" });
 });
@@ -90,7 +90,7 @@ test("the keyboard changes a rule and searches, and an edit hides the result unt
 
 test("on a phone, changes combine, and a change without harm has bounds and a price", async (t) => {
   const { page, board } = await openBoard(visit, t, { size: PHONE });
-  await board.button("Change a rule").tap();
+  await board.whatIf.tap();
   await board.isInSight(board.button("What goes wrong?"));
   await board.button("Start with 3 empty servers").tap();
   await board.hasText(board.logs, "3 servers");

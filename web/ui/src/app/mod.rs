@@ -150,7 +150,9 @@ fn place(dispatch: &Dispatch, state: &Rc<State>, calm: &Rc<State>) -> Html {
     match &state.place {
         Place::Cover(cover) => pages::page(state, &cover.page),
         Place::Lab(lab) => match state.whiteboard() {
-            Some(editor) => html! { <WhiteboardView editor={Rc::clone(editor)} notice={state.notice.clone()} /> },
+            Some(editor) => {
+                html! { <WhiteboardView editor={Rc::clone(editor)} notice={state.notice.clone()} onward={state.lectures.next_in_lecture()} /> }
+            }
             None => html! {
                 <key="lab">
                     { skip_link }

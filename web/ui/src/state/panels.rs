@@ -92,7 +92,7 @@ pub(crate) enum Dialog {
     Palette,
     Library(Shelf),
     Saving,
-    /// "Copy as an answer" on the whiteboard.
+    /// "Share" on the whiteboard.
     Answer,
     /// The saved events of a trace.
     SavedEvents,
@@ -150,7 +150,7 @@ pub(crate) enum PanelAction {
     ShowPalette(bool),
     /// Opens or closes the save dialog.
     ShowSaving(bool),
-    /// Opens or closes "Copy as an answer".
+    /// Opens or closes the whiteboard's "Share".
     ShowAnswer(bool),
     ShowLibrary(Option<Shelf>),
     /// Opens the library with the questions that are closest to this text.

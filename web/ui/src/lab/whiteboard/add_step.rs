@@ -1,7 +1,7 @@
 //! The buttons that add a step.
 //!
-//! They lie directly below the logs, above everything that grows with a step, so they stay under the pointer. The usual
-//! steps of a role fit into one row. The other steps and the choice of a partition open below that row.
+//! Their drawer lies below everything that grows with a step, so they stay under the pointer. The usual steps of a role
+//! fit into one row. The other steps and the choice of a partition open in a second row.
 
 use raftarium_sim::whiteboard::{Role, SERVERS_MAX, ServerAnswer};
 use yew::prelude::*;

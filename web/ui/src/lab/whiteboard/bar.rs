@@ -5,8 +5,7 @@ use yew::prelude::*;
 use super::shown::Shown;
 use crate::common::header::{Tab, places};
 use crate::state::lab::whiteboard::BoardAction;
-use crate::state::learn::lecture::Edit;
-use crate::state::{About, Notice, NoticeAction, PanelAction, on};
+use crate::state::{About, Notice, NoticeAction, on};
 use crate::widgets::icon::{Picture, icon};
 
 pub(super) fn bar(Shown { editor, dispatch, .. }: &Shown, notice: Option<&Notice>) -> Html {
@@ -36,9 +35,6 @@ pub(super) fn bar(Shown { editor, dispatch, .. }: &Shown, notice: Option<&Notice
                     { icon(Picture::Redo) }
                 </button>
             }
-            <button type="button" class="button wide-only" onclick={on(dispatch, Edit::AddShown)}>
-                { "Add to my lecture" }
-            </button>
             <button
                 type="button"
                 class="button"
@@ -47,16 +43,6 @@ pub(super) fn bar(Shown { editor, dispatch, .. }: &Shown, notice: Option<&Notice
                 onclick={on(dispatch, BoardAction::LetItRun)}
             >
                 { "Let it run" }
-            </button>
-            <button
-                type="button"
-                class="button primary"
-                aria-haspopup="dialog"
-                aria-label="Copy as an answer"
-                disabled={is_unreadable}
-                onclick={on(dispatch, PanelAction::ShowAnswer(true))}
-            >
-                <span>{ "Copy" }<span class="wide-only">{ " as an answer" }</span></span>
             </button>
             if let Some(notice) = notice.filter(|notice| notice.about != About::Success) {
                 <p class="problem" role="alert">

@@ -1,4 +1,4 @@
-//! The dialog "Copy as an answer", with a preview of each form.
+//! The dialog "Share this answer", with a preview of each form.
 
 use std::rc::Rc;
 
@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::browser::{clipboard, files, location, picture};
 use crate::common::share::with_local_warning;
 use crate::state::lab::whiteboard::{BoardAction, Chosen, Editor, Question};
+use crate::state::learn::lecture::Edit;
 use crate::state::{PanelAction, on, use_dispatch};
 use crate::widgets::dialog::use_modal;
 
@@ -81,6 +82,13 @@ pub(crate) fn CopyAnswer(Props { editor }: &Props) -> Html {
         Form::Markdown | Form::Link => with_local_warning(form.purpose()),
         Form::Mermaid | Form::Pictures => form.purpose().to_owned(),
     };
+    let add_to_lecture = {
+        let modal = modal.clone();
+        dispatch.reform(move |_| {
+            modal.close();
+            Edit::AddShown.into()
+        })
+    };
     let (step, steps) = (editor.draft.step, editor.last_step());
 
     html! {
@@ -91,7 +99,7 @@ pub(crate) fn CopyAnswer(Props { editor }: &Props) -> Html {
             onclick={modal.beside()}
         >
             <div class="shelves">
-                <h2 id="copy-title">{ "Copy as an answer" }</h2>
+                <h2 id="copy-title">{ "Share this answer" }</h2>
                 { modal.close_button() }
             </div>
             <div class="segments">{ for Form::ALL.map(choice) }</div>
@@ -117,6 +125,7 @@ pub(crate) fn CopyAnswer(Props { editor }: &Props) -> Html {
                         { "Include the later steps" }
                     </button>
                 }
+                <button type="button" class="button" onclick={add_to_lecture}>{ "Add to my lecture" }</button>
                 <span role="status">{ report.as_str() }</span>
             </div>
         </dialog>
@@ -128,6 +137,7 @@ const fn subject(chosen: Chosen) -> Subject {
     match chosen {
         Chosen { question: Some(Question::Entry), entry: Some(entry), .. } => Subject::Entry(entry),
         Chosen { question: Some(Question::Entry), .. } => Subject::Entries,
+        Chosen { question: Some(Question::Entries(property)), .. } => Subject::EntriesWith(property),
         Chosen { question: Some(Question::Election), server: Some(server), .. } => Subject::Candidate(server),
         Chosen { question: Some(Question::Election), .. } => Subject::Elections,
         Chosen { question: Some(Question::Origin), .. } => Subject::Origin,

@@ -3,19 +3,21 @@
 //! An invisible copy of the text lies below each field, and wraps in the same way. It gives the field its height, and
 //! each line its mark.
 
-use raftarium_sim::whiteboard::Outcome;
+use raftarium_sim::whiteboard::{EXAMPLES, Outcome};
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::return_to_results;
 use super::shown::Shown;
+use super::{BOARD, return_to_results};
 use crate::browser::reveal;
 use crate::common::paste::{open_pasted, pasted};
 use crate::common::questions::ShownAnswer;
-use crate::state::lab::whiteboard::{BoardAction, Field, FieldLine, Paste};
+use crate::state::lab::whiteboard::{BoardAction, Draft, Field, FieldLine, Paste};
 use crate::state::on;
+use crate::widgets::drop::{drop_down, drop_item};
 
-const LOGS_HINT: &str = "Type, paste, or click the cells.";
+/// The id of the menu with the examples.
+const MENU: &str = "board-examples";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
@@ -30,7 +32,7 @@ struct Problem {
 }
 
 /// Returns the id of a field.
-pub(super) const fn id(field: Field) -> &'static str {
+const fn id(field: Field) -> &'static str {
     match field {
         Field::Logs => "board-logs",
         Field::Then => "board-then",
@@ -57,11 +59,11 @@ pub(super) fn TextField(Props { shown, field }: &Props) -> Html {
         let [before, _] = around_selection(&area);
         BoardAction::Type(FieldLine { field, line: before.split('\n').count() }, area.value()).into()
     });
-    let (hint, placeholder) = match field {
+    let placeholder = match field {
         // Example logs above real steps would look like their start.
-        Field::Logs if !shown.editor.draft.then.is_empty() => (LOGS_HINT, "All logs start empty."),
-        Field::Logs => (LOGS_HINT, "S1: 1 1 2\nS2: 1 1\nS3: 1"),
-        Field::Then => ("Nothing happens until you say so.", "S1 wins with S2 S3"),
+        Field::Logs if !shown.editor.draft.then.is_empty() => "All logs start empty.",
+        Field::Logs => "S1: 1 1 2\nS2: 1 1\nS3: 1",
+        Field::Then => "S1 wins with S2 S3",
     };
     let unread = unread_lines(shown, field).first().copied();
     let problem_id = format!("{}-problem", id(field));
@@ -70,7 +72,11 @@ pub(super) fn TextField(Props { shown, field }: &Props) -> Html {
         <>
             <div class="title">
                 <h2><label for={id(field)}>{ field.name() }</label></h2>
-                <span class="muted">{ hint }</span>
+                if field == Field::Logs {
+                    { examples(shown) }
+                } else {
+                    <span class="muted">{ "One step on each line" }</span>
+                }
             </div>
             <div class={classes!("frame", id(field))} ref={frame}>
                 <div class="lined">
@@ -102,6 +108,12 @@ pub(super) fn TextField(Props { shown, field }: &Props) -> Html {
             </div>
         </>
     }
+}
+
+fn examples(shown: &Shown) -> Html {
+    let open = |text| shown.on_showing(BoardAction::Open(Draft::of(text)), BOARD);
+    let items = EXAMPLES.iter().map(|example| drop_item(MENU, example.title, None, open(example.text)));
+    drop_down(MENU, "Examples", "Examples".into(), items.collect())
 }
 
 /// Returns the copy of each line, with its number or its outcome. A click on an outcome goes to that step.

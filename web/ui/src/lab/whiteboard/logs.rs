@@ -96,7 +96,7 @@ pub(super) fn focus_on(spot: Spot) {
 #[hook]
 fn use_reveal(shown: &Shown, frame: &NodeRef) {
     let frame = frame.clone();
-    use_effect_with((shown.answer().map(|answer| answer.step), shown.move_position(), shown.entry()), move |_| {
+    use_effect_with((shown.answer().map(|answer| answer.step), shown.move_position(), shown.entries()), move |_| {
         let Some(frame) = frame.cast::<Element>() else { return };
         let kinds =
             [":focus", ".repaired .compared", ".compared", ".just-repaired", ".cell.has-changed", ".pin", ".selected"];

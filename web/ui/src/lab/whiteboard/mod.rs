@@ -1,10 +1,12 @@
 //! The whiteboard: people write logs and steps, and the page answers who can win, which entries can be lost, whether
 //! the logs can arise, and what goes wrong with other rules. All answers come from `raftarium_sim::whiteboard`.
+//!
+//! Like the lab, the board has one large sentence, one large picture and one main button. Everything else waits in a drawer.
 
 mod add_step;
-mod answers;
 mod bar;
 pub(crate) mod copy;
+mod drawers;
 mod fields;
 mod finding;
 mod help;
@@ -13,6 +15,8 @@ mod messages;
 mod moves;
 mod picture;
 mod prediction;
+mod proofs;
+mod reasons;
 pub(crate) mod search;
 mod shown;
 mod situation;
@@ -21,23 +25,24 @@ mod steps;
 mod tools;
 mod unread;
 mod variables;
+mod verdict;
 mod votes;
 mod what_if;
 
 use std::rc::Rc;
 
-use raftarium_sim::whiteboard::changes;
 use raftarium_sim::whiteboard::prediction::Topic;
+use raftarium_sim::whiteboard::{Board, changes};
 use yew::prelude::*;
 
 use self::add_step::AddStep;
+use self::drawers::{Drawer, Drawers};
 use self::fields::TextField;
 use self::logs::Logs;
-use self::prediction::QuestionBar;
 use self::shown::Shown;
 use self::solver::{Query, use_reply};
-use self::steps::Steps;
-use self::what_if::{WHAT_IF, WhatIf};
+use self::steps::Told;
+use self::what_if::WhatIf;
 use crate::browser::shape::shape;
 use crate::browser::{element, focus};
 use crate::common::questions::{AnswerBar, ShownAnswer, Suggestions};
@@ -56,18 +61,26 @@ const SCROLLED_MAX: f64 = 40.0;
 pub(crate) struct Props {
     pub(crate) editor: Rc<Editor>,
     pub(crate) notice: Option<Rc<Notice>>,
+    /// In a lecture, the label of the button that leads to the next part.
+    pub(crate) onward: Option<String>,
 }
 
 /// The whole view, with its own bar.
 #[component]
-pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
+pub(crate) fn WhiteboardView(Props { editor, notice, onward }: &Props) -> Html {
     let dispatch = use_dispatch();
     let spot = use_state_eq(|| None::<Spot>);
     let onspot = use_callback(spot.setter(), |spot, setter| setter.set(spot));
-    let elections = use_memo(Rc::clone(&editor.board), |board| board.elections());
+    let elections = use_memo(Rc::clone(&editor.board), |board| {
+        // The situation stands below each verdict, and not inside it.
+        let mut board = Board::clone(board);
+        board.is_prose_checked = true;
+        (board.elections(), board.election())
+    });
     let answered = use_context::<ShownAnswer>().flatten();
     let variables = answered.as_ref().map_or(&[][..], |answered| &answered.showing().variables);
     let show = use_show();
+    let drawers = Drawers { open: use_state_eq(|| None), show: show.clone() };
     let shows_rules = use_shows_rules(editor);
     use_effect_with((), |()| focus::recover(BOARD));
 
@@ -76,15 +89,11 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
     let is_current = reply.as_ref().is_some_and(|reply| Some(&reply.query) == query.as_ref());
     let solution = reply.and_then(|reply| reply.solution);
     let has_failed = is_current && solution.is_none();
-    let shown = Shown { editor: Rc::clone(editor), solution, is_current, elections, dispatch, show };
+    let shown =
+        Shown { editor: Rc::clone(editor), solution, is_current, elections, onward: onward.clone(), dispatch, show };
 
     let is_open = *shows_rules;
     let onopen = Callback::from(move |is_open| shows_rules.set(is_open));
-    let onrules = onopen.reform(|_| {
-        element(WHAT_IF).inspect(|panel| panel.scroll_into_view());
-        focus(WHAT_IF);
-        true
-    });
 
     let is_busy = !is_current && editor.error.is_none();
     let is_unreadable = editor.error.is_some() && !editor.has_only_question();
@@ -94,12 +103,12 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
             <AnswerBar />
             <main class="whiteboard" aria-busy={is_busy.to_string()}>
                 <div class="texts">
-                    <WhatIf shown={shown.clone()} {is_open} {onopen} />
                     <section class="card typed">
                         <TextField shown={shown.clone()} field={Field::Logs} />
                         <TextField shown={shown.clone()} field={Field::Then} />
                         { help::step_forms() }
                     </section>
+                    <WhatIf shown={shown.clone()} {is_open} {onopen} />
                 </div>
                 if let Some(error) = editor.error.as_ref().filter(|_| is_unreadable && shape().is_for_others()) {
                     // These views have no text field, which shows the error elsewhere.
@@ -112,7 +121,7 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
                         { finding::verdict(&shown) }
                         { finding::pictures(&shown) }
                         { finding::other_rules(&shown) }
-                        { board(&shown, variables, *spot, &onspot, onrules) }
+                        { board(&shown, &drawers, variables, *spot, &onspot) }
                         if has_failed {
                             <p class="card problem" role="alert">{ "The calculation has failed for this text." }</p>
                         }
@@ -126,76 +135,90 @@ pub(crate) fn WhiteboardView(Props { editor, notice }: &Props) -> Html {
     }
 }
 
-/// Returns the card with the logs. The parts whose height depends on the step come after all buttons for steps.
-/// `variables` are those that an answer above the board tells the reader to look at.
+/// Returns the sentence, the logs and the buttons. `variables` are those that an answer above the board tells the reader to
+/// look at.
 fn board(
     shown: &Shown,
+    drawers: &Drawers,
     variables: &[String],
     spot: Option<Spot>,
     onspot: &Callback<Option<Spot>>,
-    onrules: Callback<MouseEvent>,
 ) -> Html {
     let mut picture = picture::picture(shown, spot);
     prediction::mark(&mut picture, shown);
     let picture = Rc::new(picture);
 
-    let board = &shown.editor.board;
-    let rules = changes::lines(board.changes).join(", ");
     let (has_votes, is_hidden) = (shown.topic() == Some(Topic::Election), shown.hides_answer());
     let class = classes!(
-        "card",
         "board",
         "has-picks",
         size(shown),
         has_votes.then_some("has-votes"),
-        board.lines.is_empty().then_some("is-still"),
-        shown.is_at_question().then_some("is-at-question"),
+        (!shown.editor.board.lines.is_empty()).then_some("with-steps"),
+        shown.editor.prediction.is_some().then_some("for-class"),
+        is_hidden.then_some("hides-answer"),
         shown.is_moving().then_some("is-moving"),
     );
-    // A class hears the question after the steps. The heading keeps its room until then.
-    let is_early = is_hidden && !shown.is_asking();
+    let (letters, servers, columns) = (votes::upright_letters(shown), shown.servers().len(), picture.columns.len());
+    let style = format!("--letters:{letters};--servers:{servers};--columns:{columns}");
 
     html! {
-        <section
-            id={BOARD}
-            {class}
-            style={format!("--letters:{};--servers:{}", votes::upright_letters(shown), shown.servers().len())}
-            aria-label="Logs and votes"
-            tabindex="-1"
-        >
-            { situation::unused(shown) }
-            if let Some(question) = board.asks() {
-                <h2 class={classes!("asked", is_early.then_some("is-early"))} dir="auto" tabindex="0">{ question }</h2>
+        <section id={BOARD} {class} {style} aria-label="Logs and votes" tabindex="-1">
+            { sentences(shown, drawers) }
+            if !is_hidden {
+                { drawers.draw(Drawer::Situation, || situation::controls(shown)) }
             }
-            if !rules.is_empty() {
-                <p class="changed-rules"><strong>{ "What if … " }</strong>{ rules }</p>
-            }
-            <Logs shown={shown.clone()} picture={Rc::clone(&picture)} onspot={onspot.clone()} />
-            if has_votes {
-                { votes::votes(shown) }
-            }
+            { prediction::invitation(shown) }
+            <div class="log-room">
+                <div class="tables">
+                    <Logs shown={shown.clone()} picture={Rc::clone(&picture)} onspot={onspot.clone()} />
+                    if has_votes {
+                        { votes::votes(shown) }
+                    }
+                </div>
+            </div>
+            <div class="key-row">
+                if !is_hidden {
+                    { tools::controls(shown, spot, onspot).unwrap_or_else(|| tools::key(shown, &picture)) }
+                }
+            </div>
             { variables::variables(shown, variables) }
-            { tools::controls(shown, spot.filter(|_| !is_hidden), onspot) }
-            if shown.has_answers() {
-                <AddStep shown={shown.clone()} />
-            }
-            if !shown.is_at_question() {
-                <Steps shown={shown.clone()} />
-            }
             if !shown.is_at_unread() || shown.is_at_question() {
                 { unread::unread(shown) }
             }
             { messages::messages(shown) }
-            if is_hidden {
-                { prediction::invitation(shown) }
-            } else {
-                { tools::key_row(shown, &picture, onrules) }
+            if !is_hidden {
+                { drawers.draw(Drawer::Reasons, || reasons::reasons(shown)) }
+                { drawers.draw(Drawer::Steps, || html! { <AddStep shown={shown.clone()} /> }) }
+            }
+            { drawers::foot(shown, drawers) }
+        </section>
+    }
+}
+
+/// Returns the text above the logs. The large sentence is the answer, but on the way through the steps, it tells the step.
+fn sentences(shown: &Shown, drawers: &Drawers) -> Html {
+    let board = &shown.editor.board;
+    let rules = changes::lines(board.changes).join(", ");
+    let is_on_the_way = shown.has_next() || shown.topic().is_none();
+    let tells_step = shown.position() > 0 && is_on_the_way && !shown.is_at_question();
+    // A class hears the question after the steps.
+    let question = board.asks().filter(|_| !shown.hides_answer() || shown.is_asking());
+
+    html! {
+        <div class={classes!("sentences", tells_step.then_some("tells-step"))}>
+            if let Some(question) = question {
+                <h2 class="asked" dir="auto" tabindex="0">{ question }</h2>
+            }
+            if !rules.is_empty() {
+                <p class="changed-rules"><strong>{ "What if … " }</strong>{ rules }</p>
             }
             if shown.has_answers() {
-                { answers::answers(shown, onspot) }
+                { verdict::verdict(shown, drawers) }
             }
-            <QuestionBar shown={shown.clone()} />
-        </section>
+            <Told shown={shown.clone()} />
+            { situation::unused(shown) }
+        </div>
     }
 }
 

@@ -2,8 +2,9 @@
 
 use raftarium_sim::core::{EntryId, LogIndex};
 use raftarium_sim::notation::{Button, Deleted, Mark, Picture, Remark, Row};
+use raftarium_sim::outlook::Fate;
 use raftarium_sim::whiteboard::prediction::Topic;
-use raftarium_sim::whiteboard::{HarmKind, INDEX_MAX, Role, State};
+use raftarium_sim::whiteboard::{HarmKind, INDEX_MAX, Property, Role, State};
 
 use super::logs::cell_at;
 use super::moves;
@@ -55,6 +56,17 @@ fn add_situation(row: &mut Row, shown: &Shown) {
     let state = &servers[row.number].state;
     let mut facts = Vec::new();
 
+    // The last fact is the term, and an assumed term matters only to steps and histories.
+    // A crashed leader keeps its title until the first step.
+    if let Some(written) = shown.editor.board.servers.get(row.number).filter(|_| shown.is_start()) {
+        let needs_terms = !shown.editor.board.lines.is_empty() || shown.topic() == Some(Topic::Origin);
+        if written.term.is_none() && !needs_terms && !written.is_marked_leader() {
+            row.facts.pop();
+        }
+        if written.has_led {
+            facts.push("was the leader".to_owned());
+        }
+    }
     if state.is_outside {
         row.is_aside = true;
         facts.push("not a member".to_owned());
@@ -107,15 +119,23 @@ fn add_answers(row: &mut Row, shown: &Shown) {
         Some(answer) if shown.is_start() && shown.has_answers() => &answer.origin.entries[..],
         _ => &[],
     };
-    let has_fates = shown.topic() == Some(Topic::Entries);
-    let chosen = shown.entry().filter(|_| has_fates && !shown.is_about_all_entries());
+    let (chosen, has_all_fates) = (shown.entries(), shown.property().is_some_and(|it| it != Property::Committed));
+
+    // An entry can be lost because a server without it can win.
+    if let [id] = chosen[..]
+        && shown.fate_of(id).is_some_and(|entry| entry.fate == Fate::Open && !entry.holders.contains(&row.name))
+        && shown.servers()[row.number].now.can_win == Some(true)
+        && shown.is_start()
+    {
+        row.remark.get_or_insert(Remark { text: "can win without it".into(), abridged: None, is_result: false });
+    }
 
     for cell in &mut row.cells {
         let Some(tile) = &mut cell.tile else { continue };
         let id = EntryId::new(cell.index, tile.term);
-        tile.fate = shown.fate_of(id).filter(|_| has_fates).map(|answer| answer.fate);
+        tile.is_chosen = chosen.contains(&id);
+        tile.fate = shown.fate_of(id).filter(|_| has_all_fates || tile.is_chosen).map(|answer| answer.fate);
         tile.is_harmed = broken.iter().any(|place| place.server == row.number && place.index == id.index);
-        tile.is_chosen = chosen == Some(id);
     }
 }
 

@@ -2,16 +2,13 @@
 
 use raftarium_sim::core::EntryId;
 use raftarium_sim::notation::{Button, Commitment, Pick, Picture};
-use raftarium_sim::whiteboard::prediction::{Choice, Topic};
+use raftarium_sim::whiteboard::prediction::{Asked, Choice, Topic};
 use yew::prelude::*;
 
 use super::logs::cell_at;
 use super::shown::Shown;
-use crate::browser::focus::recover;
 use crate::picture::logs::{Spot, legend_of_picks};
-use crate::picture::steps::{NEXT, StepBar, StepButton};
-use crate::state::lab::whiteboard::BoardAction;
-use crate::state::on;
+use crate::state::lab::whiteboard::{BoardAction, Chosen};
 
 impl Shown {
     /// Whether the steps are over, and the class is thinking about the question.
@@ -30,20 +27,27 @@ impl Shown {
             None => Choice::Server(spot.server),
             Some(_) => cell_at(self, spot).map(|cell| Choice::Entry(EntryId::new(cell.index, cell.term)))?,
         };
-        self.asked()?.offers(choice).then_some(BoardAction::Pick(choice)).filter(|_| self.is_asking())
+        self.offered()?.offers(choice).then_some(BoardAction::Pick(choice)).filter(|_| self.is_asking())
     }
 
     /// Returns the mark of a name or a cell. `None` if it is no possible answer, or if nobody has picked anything.
     fn pick(&self, choice: Choice) -> Option<Pick> {
-        let asked = self.asked().filter(|asked| asked.offers(choice))?;
+        let asked = self.offered().filter(|asked| asked.offers(choice))?;
         if self.is_asking() {
             let is_picked = self.editor.prediction.as_ref()?.picks.contains(&choice);
             return Some(if is_picked { Pick::Picked } else { Pick::Unpicked });
         }
+        self.is_judging().then(|| asked.judge(choice, self.editor.judged_picks()))
+    }
 
-        let picks = self.editor.judged_picks();
-        let is_judged = !picks.is_empty() && self.topic() == asked.topic;
-        is_judged.then(|| asked.judge(choice, picks))
+    /// Returns the question, unless the teacher has switched its picks off.
+    fn offered(&self) -> Option<&Asked> {
+        self.asked().filter(|_| self.editor.prediction.as_ref().is_some_and(|it| it.offers_picks))
+    }
+
+    /// Whether the picks of the class stand beside the answer to their question.
+    fn is_judging(&self) -> bool {
+        !self.editor.judged_picks().is_empty() && self.chosen() == Chosen::default()
     }
 }
 
@@ -73,7 +77,8 @@ pub(super) fn mark(picture: &mut Picture, shown: &Shown) {
             set(&mut cell.button, id.map(Choice::Entry));
 
             let Some(tile) = cell.tile.as_mut().filter(|_| is_hidden) else { continue };
-            tile.is_chosen = shown.is_asking() && id == shown.asked().and_then(|asked| asked.entry);
+            tile.is_chosen =
+                shown.is_asking() && id.zip(shown.asked()).is_some_and(|(id, it)| it.entries.contains(&id));
             if hides_commits {
                 // The dot for a change also marks a new commit.
                 (tile.commitment, tile.has_changed) = (Commitment::Unstated, false);
@@ -82,42 +87,20 @@ pub(super) fn mark(picture: &mut Picture, shown: &Shown) {
     }
 }
 
-/// Returns the line that tells the class what to do. `None` if the question has nothing to pick.
+/// Returns the question for which the picks are judged. It stands above them for as long as they are shown.
 pub(super) fn invitation(shown: &Shown) -> Option<Html> {
-    let words = match shown.asked().filter(|_| shown.is_asking())?.choices.first()?.choice {
-        Choice::Server(_) => "Pick the servers.",
-        Choice::Entry(_) => "Pick the entries.",
-    };
-    Some(html! { <p class="invitation">{ words }</p> })
-}
-
-#[derive(Properties, PartialEq)]
-pub(super) struct Props {
-    pub(super) shown: Shown,
-}
-
-/// The buttons of the question and of its answer. They take the place of the step bar, whose sentences could give the answer away.
-#[component]
-pub(super) fn QuestionBar(Props { shown }: &Props) -> Html {
-    // The button that has led here is gone, and the same holds on the way back.
-    let is_shown = shown.is_at_question();
-    let was_shown = use_mut_ref(|| is_shown);
-    use_effect(move || {
-        if was_shown.replace(is_shown) != is_shown {
-            recover(NEXT);
+    let asked = shown.offered()?;
+    let (words, topic) = (asked.invitation()?, asked.topic?);
+    (shown.is_asking() || shown.is_judging()).then(|| {
+        html! {
+            <p class="invitation">
+                <strong>{ words }</strong>
+                if shown.is_asking() {
+                    { " " }<span class="muted">{ shown.situation(topic) }</span>
+                }
+            </p>
         }
-    });
-    if !is_shown {
-        return Html::default();
-    }
-
-    let (is_asking, dispatch) = (shown.is_asking(), &shown.dispatch);
-    let back = (!is_asking || !shown.editor.is_at_start()).then(|| on(dispatch, BoardAction::Back));
-    let next = StepButton::next((is_asking || shown.has_next()).then(|| on(dispatch, BoardAction::Next)));
-
-    let mut bar = StepBar::new(StepButton::back(back));
-    bar.next = Some(if is_asking { next.labelled("Show the answer") } else { next });
-    bar.html()
+    })
 }
 
 /// Explains the signs of a wrong choice.

@@ -4,8 +4,10 @@ use std::rc::Rc;
 
 use raftarium_sim::core::EntryId;
 use raftarium_sim::outlook::Fate;
-use raftarium_sim::whiteboard::prediction::{Asked, Choice, Topic};
-use raftarium_sim::whiteboard::{Answer, ElectionAnswer, EntryAnswer, Harm, Outcome, ServerAnswer, State, StepAnswer};
+use raftarium_sim::whiteboard::prediction::{Asked, Topic};
+use raftarium_sim::whiteboard::{
+    Answer, ElectionAnswer, EntryAnswer, Harm, Outcome, Property, ServerAnswer, Situations, State, StepAnswer,
+};
 use yew::prelude::*;
 
 use super::solver::Solution;
@@ -19,8 +21,10 @@ pub(super) struct Shown {
     pub(super) solution: Option<Rc<Solution>>,
     /// Whether the solution belongs to the current text and step.
     pub(super) is_current: bool,
-    /// The servers at the start, with their votes. They need no search.
-    pub(super) elections: Rc<Vec<ServerAnswer>>,
+    /// The servers at the start with their votes, and who can win. They need no search.
+    pub(super) elections: Rc<(Vec<ServerAnswer>, ElectionAnswer)>,
+    /// In a lecture, the label of the button that leads to the next part.
+    pub(super) onward: Option<String>,
     pub(super) dispatch: Dispatch,
     /// Moves the focus to the element with this id after the next drawing.
     pub(super) show: Callback<&'static str>,
@@ -41,11 +45,11 @@ impl Shown {
     }
 
     pub(super) fn election(&self) -> ElectionAnswer {
-        self.played().map_or_else(|| self.editor.board.election(), |answer| answer.election.clone())
+        self.played().map_or(&self.elections.1, |answer| &answer.election).clone()
     }
 
     pub(super) fn servers(&self) -> &[ServerAnswer] {
-        self.played().map_or(&self.elections, |answer| &answer.servers)
+        self.played().map_or(&self.elections.0, |answer| &answer.servers)
     }
 
     /// Returns the positions of the servers from top to bottom. The sides of a partition stand together.
@@ -93,7 +97,7 @@ impl Shown {
         match self.chosen().question {
             _ if !self.has_answers() => None,
             Some(Question::Election) => Some(Topic::Election),
-            Some(Question::Entry) => Some(Topic::Entries),
+            Some(Question::Entry | Question::Entries(_)) => Some(Topic::Entries),
             Some(Question::Origin) => Some(Topic::Origin),
             Some(Question::Harm) | None if self.chosen().entry.is_some() => Some(Topic::Entries),
             Some(Question::Harm) | None if self.chosen().server.is_some() => Some(Topic::Election),
@@ -101,10 +105,39 @@ impl Shown {
         }
     }
 
-    /// Whether the question is about all entries, as in "Which entries are committed?", and nobody has chosen one.
-    pub(super) fn is_about_all_entries(&self) -> bool {
-        let choices = self.asked().map_or(&[][..], |asked| &asked.choices);
-        self.chosen().entry.is_none() && choices.iter().any(|offer| matches!(offer.choice, Choice::Entry(_)))
+    /// Returns the property, if the open answer is about all entries, as for "Which entries are committed?".
+    pub(super) fn property(&self) -> Option<Property> {
+        match self.chosen() {
+            _ if self.topic() != Some(Topic::Entries) => None,
+            Chosen { question: Some(Question::Entries(property)), .. } => Some(property),
+            Chosen { entry: Some(_), .. } => None,
+            Chosen { .. } => self.asked()?.property,
+        }
+    }
+
+    /// Whether the open answer is about a single candidate, as for "Can S5 win?".
+    pub(super) fn is_about_one_candidate(&self) -> bool {
+        let chosen = self.chosen();
+        chosen.server.is_some() || chosen.question.is_none() && self.asked().is_some_and(|it| it.candidate.is_some())
+    }
+
+    /// Returns the situation for which an answer holds.
+    pub(super) fn situation(&self, topic: Topic) -> &str {
+        let Some(Situations { election, entries, origin, steps }) = self.solution.as_ref().map(|it| &it.situations)
+        else {
+            return "";
+        };
+        match topic {
+            Topic::Election => election,
+            Topic::Entries => entries,
+            Topic::Origin => origin,
+            Topic::Steps => steps,
+        }
+    }
+
+    /// Whether the open answer is to a question that somebody has written, which may have conditions.
+    pub(super) fn has_own_question(&self) -> bool {
+        self.chosen().question.is_none() && self.editor.board.has_question() && !self.editor.draft.begins_like_example()
     }
 
     /// Whether the displayed step is a line that is not understood.
@@ -153,14 +186,31 @@ impl Shown {
         Some(&entries[place])
     }
 
-    /// Returns the chosen entry, or else that of the question, or else the most interesting one. A chosen entry stays
-    /// while steps delete it.
-    pub(super) fn entry(&self) -> Option<EntryId> {
+    /// Returns the single entries that the open answer is about: the chosen one, or else those of the question, or else the
+    /// most interesting one. An entry stays while steps delete it.
+    pub(super) fn entries(&self) -> Vec<EntryId> {
         let chosen = self.chosen().entry.filter(|id| !self.is_start() || self.fate_of(*id).is_some());
-        let asked = || self.editor.board.asked_entry_in(self.answer()?)?.ok().filter(|id| self.fate_of(*id).is_some());
-        chosen
-            .or_else(asked)
-            .or_else(|| most_interesting(self.answer()?).map(|entry| EntryId::new(entry.index, entry.term)))
+        match (chosen, self.asked()) {
+            _ if self.topic() != Some(Topic::Entries) || self.property().is_some() => Vec::new(),
+            (Some(id), _) => vec![id],
+            (None, Some(asked)) if !asked.entries.is_empty() || asked.absence.is_some() => asked.entries.clone(),
+            (None, _) => {
+                Vec::from_iter(self.answer().and_then(most_interesting).map(|it| EntryId::new(it.index, it.term)))
+            }
+        }
+    }
+
+    /// Returns the sentence which says that no log has the entry of the question.
+    pub(super) fn absence(&self) -> Option<&str> {
+        self.asked()?.absence.as_deref()
+    }
+
+    /// Returns the entries that get a reason and a proof. The most interesting entry stands for all entries.
+    pub(super) fn explained_entries(&self) -> Vec<&EntryAnswer> {
+        match self.property() {
+            Some(_) => Vec::from_iter(self.answer().and_then(most_interesting)),
+            None => self.entries().into_iter().filter_map(|id| self.fate_of(id)).collect(),
+        }
     }
 
     /// Returns the position of the chosen candidate, of the one in the question, or of the one that wins with the

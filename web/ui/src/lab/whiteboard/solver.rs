@@ -8,7 +8,7 @@ use std::rc::{Rc, Weak};
 use gloo_timers::callback::Timeout;
 use raftarium_sim::whiteboard::moves::Move;
 use raftarium_sim::whiteboard::prediction::Asked;
-use raftarium_sim::whiteboard::{Answer, State, Whiteboard, read};
+use raftarium_sim::whiteboard::{Answer, Situations, State, Whiteboard, read};
 use serde::{Deserialize, Serialize};
 use yew::prelude::*;
 
@@ -31,6 +31,7 @@ pub(super) struct Query {
 pub(super) struct Solution {
     pub(super) answer: Answer,
     pub(super) asked: Asked,
+    pub(super) situations: Situations,
     /// The servers before the step. Empty at the start.
     pub(super) before: Vec<State>,
     pub(super) moves: Vec<Move>,
@@ -49,6 +50,8 @@ impl Query {
         // The page stops at a line that was not understood, and marks its answers as holding for the logs as drawn.
         let mut board = read(&self.text).ok()?;
         board.unread.clear();
+        // It also shows the situation below each verdict, and not inside it.
+        board.is_prose_checked = true;
 
         let whiteboard = Whiteboard::at(board, self.step);
         let answer = whiteboard.answer();
@@ -59,7 +62,14 @@ impl Query {
             whiteboard.previous_states().unwrap_or_default().into()
         };
         let asked = Asked::of(&whiteboard, &answer);
-        Some(Solution { answer, asked, before, moves: whiteboard.moves(), variables: table(&whiteboard) })
+        Some(Solution {
+            answer,
+            asked,
+            situations: whiteboard.situations(),
+            before,
+            moves: whiteboard.moves(),
+            variables: table(&whiteboard),
+        })
     }
 }
 

@@ -1,4 +1,4 @@
-//! The whiteboard's step bar, and the sentences of the displayed step.
+//! The sentence of the displayed step, and the whiteboard's step bar.
 
 use gloo_timers::callback::Timeout;
 use raftarium_sim::whiteboard::{Outcome, StepAnswer};
@@ -7,8 +7,8 @@ use yew::prelude::*;
 use super::moves;
 use super::shown::Shown;
 use super::unread::unread;
+use super::verdict::LARGE_MAX;
 use crate::browser::prefers_reduced_motion;
-use crate::browser::shape::shape;
 use crate::picture::steps::{Position, StepBar, StepButton};
 use crate::state::lab::whiteboard::{BoardAction, Extent};
 use crate::state::on;
@@ -25,40 +25,49 @@ pub(super) struct Props {
 }
 
 #[component]
-pub(super) fn Steps(Props { shown }: &Props) -> Html {
+pub(super) fn Told(Props { shown }: &Props) -> Html {
     use_measure(shown);
     use_play(shown);
     let editor = &shown.editor;
 
     html! {
-        <div class="walk" hidden={editor.board.lines.is_empty()}>
-            { step_bar(shown).html() }
-            <div class="told" role="status" aria-label="This step">
-                if shown.is_at_unread() {
-                    { unread(shown) }
-                } else if let Some(step) = shown.step() {
-                    { told(shown, step) }
-                } else if let Some(first) = editor.board.lines.first() {
-                    <p class="muted">{ format!("Next: {}", first.to_string().replace("->", "→")) }</p>
-                }
-            </div>
+        <div class="told" role="status" aria-label="This step" hidden={editor.board.lines.is_empty() || shown.is_at_question()}>
+            if shown.is_at_question() {
+            } else if shown.is_at_unread() {
+                { unread(shown) }
+            } else if let Some(step) = shown.step() {
+                { told(shown, step) }
+            } else if let Some(first) = editor.board.lines.first() {
+                <p class="muted">{ format!("Next: {}", first.to_string().replace("->", "→")) }</p>
+            }
         </div>
     }
 }
 
-fn step_bar(shown: &Shown) -> StepBar {
-    let back = (!shown.editor.is_at_start()).then(|| on(&shown.dispatch, BoardAction::Back));
-    let next = (shown.has_next() || shown.hides_answer()).then(|| on(&shown.dispatch, BoardAction::Next));
+/// Whether Next has somewhere to go: to a step, to the answer for a class, or to the next part of a lecture.
+pub(super) fn leads_on(shown: &Shown) -> bool {
+    shown.has_next() || shown.hides_answer() || shown.onward.is_some()
+}
 
-    StepBar {
-        position: Some(Position {
-            note: moves::dots(shown),
-            ..Position::new(shown.position(), shown.editor.board.lines.len())
-        }),
-        extras: vec![play_button(shown)],
-        next: Some(StepButton::next(next)),
-        ..StepBar::new(StepButton::back(back))
+/// Returns the step bar. A board without steps has one only for a class.
+pub(super) fn step_bar(shown: &Shown) -> Option<Html> {
+    let (editor, dispatch) = (&shown.editor, &shown.dispatch);
+    let has_steps = !editor.board.lines.is_empty() && !shown.is_at_question();
+    let has_back = !editor.is_at_start() || editor.has_just_revealed() || shown.onward.is_some();
+
+    let next = StepButton::next(leads_on(shown).then(|| on(dispatch, BoardAction::Next)));
+    let mut bar = StepBar::new(StepButton::back(has_back.then(|| on(dispatch, BoardAction::Back))));
+    bar.next = Some(match &shown.onward {
+        _ if shown.is_asking() => next.labelled("Show the answer"),
+        Some(label) if !shown.has_next() && !shown.hides_answer() => next.labelled(label),
+        _ => next,
+    });
+    if has_steps {
+        bar.position =
+            Some(Position { note: moves::dots(shown), ..Position::new(shown.position(), editor.board.lines.len()) });
+        bar.extras.push(play_button(shown));
     }
+    (has_steps || shown.is_at_question() || shown.onward.is_some()).then(|| bar.html())
 }
 
 fn play_button(shown: &Shown) -> Html {
@@ -75,30 +84,22 @@ fn play_button(shown: &Shown) -> Html {
 }
 
 fn told(shown: &Shown, step: &StepAnswer) -> Html {
-    let sentences = Html::from_iter(step.sentences.iter().map(|sentence| html! { <p>{ sentence }</p> }));
     let is_impossible = step.outcome == Outcome::Impossible && !shown.is_moving();
-    let lead = shown.current_move().map(|current| &current.sentence).filter(|sentence| !sentence.is_empty());
-    // After several moves, the sentences only repeat them, and would push the answer off the screen.
-    let is_folded = shown.move_count() > 1 || shape().view || shape().small;
     let line = step.text.replace("->", "→");
+
+    // The sentences of a step with moves only repeat them, so they wait behind "Why?".
+    let lead =
+        shown.current_move().map(|current| &current.sentence).filter(|sentence| !sentence.is_empty() && !is_impossible);
+    let sentence = lead.cloned().unwrap_or_else(|| step.sentences.join(" "));
     html! {
         <>
+            <p class={classes!("move", (sentence.len() > LARGE_MAX).then_some("is-long"))}>{ sentence }</p>
             <p class={classes!("line", is_impossible.then_some("impossible"))}>
                 <strong dir="auto">{ if is_impossible { format!("Impossible: {line}") } else { line } }</strong>
                 if !step.note.is_empty() {
                     <em dir="auto">{ &step.note }</em>
                 }
             </p>
-            if let Some(lead) = lead {
-                <p class="move">{ lead }</p>
-            }
-            // The verdict above the board already tells the result of a harmful step.
-            if shown.is_moving() {
-            } else if shown.harm().is_some() || lead.is_some() && is_folded {
-                <details><summary>{ "What each server does in this step" }</summary>{ sentences }</details>
-            } else {
-                <div class="sentences">{ sentences }</div>
-            }
         </>
     }
 }

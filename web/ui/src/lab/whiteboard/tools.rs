@@ -1,26 +1,26 @@
 //! The legend of the logs, and the controls that change an entry or a server.
 
 use raftarium_sim::core::{LogIndex, Term};
-use raftarium_sim::notation;
+use raftarium_sim::notation::{self, Mark};
 use raftarium_sim::whiteboard::prediction::Topic;
-use raftarium_sim::whiteboard::{SERVERS_MAX, Server, Status};
+use raftarium_sim::whiteboard::{Marks, Property, Role, Server};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::logs::focus_on;
 use super::shown::Shown;
-use super::{BOARD, fields, prediction, votes};
+use super::situation::toggled;
+use super::{BOARD, prediction, votes};
 use crate::browser::focus;
 use crate::picture::logs::{Spot, legend};
-use crate::state::lab::whiteboard::{BoardAction, Chosen, Edit, Field, Question};
-use crate::state::on;
+use crate::state::lab::whiteboard::{BoardAction, Edit};
 use crate::widgets::choice::Choice;
 use crate::widgets::icon::{Picture, icon};
 
 /// Returns the controls for the name or the cell that was used last.
-pub(super) fn controls(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Option<Spot>>) -> Html {
+pub(super) fn controls(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Option<Spot>>) -> Option<Html> {
     let board = &shown.editor.board;
-    let form = spot.filter(|_| shown.is_start()).and_then(|spot| {
+    spot.filter(|_| shown.is_start()).and_then(|spot| {
         let server = board.servers.get(spot.server)?;
         let controls = match spot.index {
             Some(index) => entry_controls(shown, spot.server, server, index)?,
@@ -38,47 +38,35 @@ pub(super) fn controls(shown: &Shown, spot: Option<Spot>, onspot: &Callback<Opti
                 </button>
             </div>
         })
-    });
-    form.unwrap_or_default()
+    })
 }
 
-/// Returns the last row of the board. `onrules` leads to the panel "What if", which a narrow window has further down.
-pub(super) fn key_row(shown: &Shown, picture: &notation::Picture, onrules: Callback<MouseEvent>) -> Html {
-    let board = &shown.editor.board;
-    // The same button then adds a server, so it must not keep the focus.
-    let to_start = shown.dispatch.reform(|_| {
-        focus(BOARD);
-        BoardAction::GoTo(0).into()
+/// Explains the marks that the open answer or the displayed step is about. A click on a vote gets its reason instead.
+pub(super) fn key(shown: &Shown, picture: &notation::Picture) -> Html {
+    let has_votes = shown.topic() == Some(Topic::Election);
+    let ballots = &shown.servers()[shown.candidate()].now.ballots;
+    if let Some(vote) = shown.chosen().voter.filter(|_| has_votes).and_then(|voter| ballots.get(voter)) {
+        return html! { <p>{ &vote.reason }</p> };
+    }
+
+    let is_about_commits = match shown.property() {
+        Some(property) => property == Property::Committed,
+        None => shown.topic() == Some(Topic::Entries) && shown.editor.board.asks_about_commit(),
+    };
+    let mut marks = picture.legend();
+    marks.retain(|mark| match mark {
+        Mark::Committed | Mark::NotCommitted | Mark::Unstated => is_about_commits || !shown.is_start(),
+        Mark::Chosen => false,
+        _ => *mark != Mark::Term,
     });
-
-    let other_question = Chosen { question: Some(Question::Election), ..shown.chosen() };
-    let show_all = shown.on_showing(BoardAction::Choose(other_question), BOARD);
-
     html! {
-        <div class="below-logs">
-            <div class="key-row">
-                if shown.is_about_harm() {
-                    <button type="button" class="button small" onclick={show_all}>{ "Add your own steps" }</button>
-                } else if !shown.is_start() {
-                    <button type="button" class="button small" onclick={to_start}>
-                        { "Back to the start, to change cells" }
-                    </button>
-                } else if board.servers.len() < SERVERS_MAX {
-                    <button type="button" class="button small" onclick={on(&shown.dispatch, BoardAction::AddServer)}>
-                        { "Add a server" }
-                    </button>
-                }
-                <button type="button" class="button small to-text" onclick={|_| focus(fields::id(Field::Logs))}>
-                    { "Type or paste logs" }
-                </button>
-                <button type="button" class="button small to-rules" onclick={onrules}>{ "Change a rule" }</button>
-                { prediction::legend(picture) }
-                { legend(&picture.legend()) }
-                if shown.topic() == Some(Topic::Election) {
-                    { votes::legend(shown) }
-                }
-            </div>
-        </div>
+        <>
+            { prediction::legend(picture) }
+            { legend(&marks) }
+            if has_votes {
+                { votes::legend(shown) }
+            }
+        </>
     }
 }
 
@@ -110,18 +98,11 @@ fn server_controls(shown: &Shown, position: usize, server: &Server, onspot: &Cal
     let assumed = shown.servers().get(position).map(|server| &server.state);
     let edit = shown.dispatch.reform(move |edit| BoardAction::Edit(position, edit).into());
 
-    let status = |(status, name): (Status, &'static str)| {
-        html! {
-            <button
-                type="button"
-                aria-pressed={(server.status == status).to_string()}
-                onclick={edit.reform(move |_| Edit::Status(status))}
-            >
-                { name }
-            </button>
-        }
+    let mark = |(role, name): (Role, &'static str)| {
+        let (is_marked, marks) = toggled(Marks::of(server), role);
+        let onclick = edit.reform(move |_| Edit::Marks(marks));
+        html! { <button type="button" aria-pressed={is_marked.to_string()} {onclick}>{ name }</button> }
     };
-    let statuses = [(Status::Follower, "Follower"), (Status::Leader, "Leader"), (Status::Down, "Crashed")];
 
     let named = servers.iter().enumerate().map(|(at, other)| (at.to_string().into(), other.name.clone().into()));
     let options: Vec<(AttrValue, AttrValue)> = [("".into(), "not stated".into())].into_iter().chain(named).collect();
@@ -140,7 +121,7 @@ fn server_controls(shown: &Shown, position: usize, server: &Server, onspot: &Cal
     html! {
         <>
             <strong id="changed">{ &server.name }</strong>
-            <div class="segments">{ for statuses.map(status) }</div>
+            <div class="segments">{ for [(Role::Leader, "Leader"), (Role::Down, "Crashed")].map(mark) }</div>
             { number_field("Term", server.term.map(|term| term.0), assumed.map(|state| state.term.0), &onterm) }
             <span class="labelled">
                 <label for="voted-for">{ "Voted for" }</label>

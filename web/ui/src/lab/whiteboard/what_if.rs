@@ -13,7 +13,7 @@ use crate::widgets::choice::Choice;
 use crate::widgets::keyed;
 
 /// The id of the button that opens and closes the panel.
-pub(super) const WHAT_IF: &str = "what-if";
+const WHAT_IF: &str = "what-if";
 /// The id of the button "What goes wrong?".
 pub(super) const SEARCH: &str = "what-goes-wrong";
 /// The id of the button that lists the rules which can be left out.

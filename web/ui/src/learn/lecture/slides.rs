@@ -112,7 +112,7 @@ fn ending(dispatch: &Dispatch, seat: &LecturePosition, result: &Sent) -> Html {
             <p class="for-class">{ "On your last slide, type your name, and send the link to your teacher." }</p>
             <div class="for-student">
                 if result.answers.is_empty() {
-                    <p>{ "You have answered no questions, so there is no result to send." }</p>
+                    <p>{ "There is no result to send. Only answers in lessons and questions count, and not the picks on a whiteboard." }</p>
                 } else {
                     <StudentResult key={seat.published.id} {published} result={result.clone()}>
                         { forget(dispatch, result) }

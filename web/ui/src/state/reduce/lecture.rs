@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::progress::is_exercise;
 use crate::results::SentAnswer;
 use crate::state::address::AddressContent;
+use crate::state::lab::whiteboard::Audience;
 use crate::state::learn::attack::AttackAction;
 use crate::state::learn::lecture::editor::Edit;
 use crate::state::learn::lecture::{Bookmark, Content, FetchPurpose, LecturePosition, Left, Own, Part, Spot};
@@ -12,7 +13,8 @@ use crate::state::learn::lesson::{Learning, LessonState, Turn};
 use crate::state::learn::practice;
 use crate::state::learn::practice::{Grade, PracticeAction, Scope};
 use crate::state::{
-    About, Action, LectureAction, OpenAction, Opened, Page, Place, PlaceAction, Shelf, State, Wanted, address,
+    About, Action, BoardAction, LectureAction, OpenAction, Opened, Page, Place, PlaceAction, Shelf, State, Wanted,
+    address,
 };
 
 /// A beat or a step beyond the end of each part. The part then opens at its last one.
@@ -78,10 +80,11 @@ impl State {
     fn step_out_of_part(&self, action: &Action) -> Option<LectureAction> {
         match action {
             Action::Place(PlaceAction::Learn(Turn::Next) | PlaceAction::Attack(AttackAction::Next))
+            | Action::Board(BoardAction::Next)
             | Action::Practice(PracticeAction::Next) => self.steps_of_part().is_last.then_some(LectureAction::Next),
-            Action::Place(PlaceAction::Learn(Turn::Back)) | Action::Practice(PracticeAction::Back) => {
-                self.steps_of_part().is_first.then_some(LectureAction::Back)
-            }
+            Action::Place(PlaceAction::Learn(Turn::Back))
+            | Action::Board(BoardAction::Back)
+            | Action::Practice(PracticeAction::Back) => self.steps_of_part().is_first.then_some(LectureAction::Back),
             _ => None,
         }
     }
@@ -114,7 +117,8 @@ impl State {
             }
             Some(Ok(AddressContent::Whiteboard(draft))) => {
                 self.open_whiteboard(draft);
-                self.show_board_to_class(true);
+                let has_picks = seat.part().is_some_and(|part| part.has_picks);
+                self.show_board_to(if has_picks { Audience::PickingClass } else { Audience::Class });
             }
             Some(Ok(AddressContent::Page(Page::Practice(mut practice)))) => {
                 Rc::make_mut(&mut practice).scope = Scope::Alone;

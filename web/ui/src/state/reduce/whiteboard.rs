@@ -6,7 +6,7 @@ use raftarium_sim::core::EntryId;
 use raftarium_sim::whiteboard::{Board, EXAMPLES, Whiteboard};
 
 use crate::state::address::Address;
-use crate::state::lab::whiteboard::{Chosen, Draft, Editor, Question, Versions};
+use crate::state::lab::whiteboard::{Audience, Chosen, Draft, Editor, Question, Versions};
 use crate::state::viewpoint::note_of;
 use crate::state::{About, BoardAction, Extras, Place, State};
 use crate::widgets::list;
@@ -45,7 +45,7 @@ impl State {
             Some(editor) => Rc::make_mut(editor).open(draft),
             None => self.editor = Some(Rc::new(Editor::new(draft))),
         }
-        self.show_board_to_class(self.visitor.is_projected);
+        self.show_board_to(if self.visitor.is_projected { Audience::PickingClass } else { Audience::Author });
 
         // The cluster of a lesson stays with its lesson.
         if self.place.of_run().is_learn() {
@@ -60,9 +60,8 @@ impl State {
         self.run.version += 1;
     }
 
-    /// Says whether a class looks at the whiteboard, which then begins without its answer.
-    pub(super) fn show_board_to_class(&mut self, has_class: bool) {
-        self.editor.iter_mut().for_each(|editor| Rc::make_mut(editor).show_to_class(has_class));
+    pub(super) fn show_board_to(&mut self, audience: Audience) {
+        self.editor.iter_mut().for_each(|editor| Rc::make_mut(editor).show_to(audience));
     }
 
     fn take_moment(&mut self, entry: Option<EntryId>) {

@@ -2,6 +2,8 @@
 
 use raftarium_sim::View;
 use raftarium_sim::gallery::Lesson;
+use raftarium_sim::whiteboard::prediction::Asked;
+use raftarium_sim::whiteboard::{Whiteboard, read};
 use yew::prelude::*;
 
 use super::row::typing;
@@ -21,10 +23,11 @@ const FIRST: &str = "first-field";
 pub(super) struct Props {
     pub(super) index: usize,
     pub(super) content: Content,
+    pub(super) has_picks: bool,
 }
 
 #[component]
-pub(super) fn Form(&Props { index, ref content }: &Props) -> Html {
+pub(super) fn Form(&Props { index, ref content, has_picks }: &Props) -> Html {
     let dispatch = use_dispatch();
     use_effect_with((), |()| focus(FIRST));
 
@@ -35,14 +38,37 @@ pub(super) fn Form(&Props { index, ref content }: &Props) -> Html {
         Content::Whiteboard(text) => {
             let oninput = typing(&dispatch, Field::Whiteboard(index));
             html! {
-                <label>
-                    { "Logs and steps, as on the whiteboard" }
-                    <textarea id={FIRST} class="logs" rows="8" spellcheck="false" value={text.clone()} {oninput} />
-                </label>
+                <>
+                    <label>
+                        { "Logs and steps, as on the whiteboard" }
+                        <textarea id={FIRST} class="logs" rows="8" spellcheck="false" value={text.clone()} {oninput} />
+                    </label>
+                    { picks(text, has_picks, on(&dispatch, Edit::TogglePicks(index))) }
+                </>
             }
         }
     };
     html! { <div class="form">{ fields }</div> }
+}
+
+/// Shows the question for which the class picks beside the teacher's own question, which may ask for something else.
+fn picks(text: &str, checked: bool, onchange: Callback<Event>) -> Html {
+    let Ok(board) = read(text) else { return Html::default() };
+    let (question, whiteboard) = (board.asks(), Whiteboard::new(board));
+    let Some(invitation) = Asked::of(&whiteboard, &whiteboard.answer()).invitation() else { return Html::default() };
+
+    html! {
+        <div class="picks">
+            if let Some(question) = question {
+                <p>{ "You ask: " }<q dir="auto">{ question }</q></p>
+            }
+            <label class="check">
+                <input type="checkbox" {checked} {onchange} />
+                <span>{ "The page then asks: " }<q>{ invitation }</q></span>
+            </label>
+            <p class="muted">{ "Picks are marked for the page’s question. They are no part of a student’s result." }</p>
+        </div>
+    }
 }
 
 fn generated(dispatch: &Dispatch, index: usize, name: Generated) -> Html {

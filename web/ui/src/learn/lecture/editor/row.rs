@@ -93,7 +93,7 @@ pub(super) fn Row(props: &Props) -> Html {
                 </span>
             </div>
             if is_open && has_form {
-                <Form {index} content={part.content.clone()} />
+                <Form {index} content={part.content.clone()} has_picks={part.has_picks} />
             }
             if let Some(flaw) = &*flaw {
                 <p class="gap" role="status">{ flaw }</p>

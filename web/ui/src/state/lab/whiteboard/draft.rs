@@ -1,7 +1,7 @@
 //! The text of a whiteboard in its two fields, with the displayed step and the selection.
 
 use raftarium_sim::core::EntryId;
-use raftarium_sim::whiteboard::{Board, EXAMPLES, Example, ReadError, read};
+use raftarium_sim::whiteboard::{Board, EXAMPLES, Example, Property, ReadError, read};
 use yew::AttrValue;
 
 /// Everything that a link to a whiteboard contains, and that Undo restores.
@@ -44,7 +44,10 @@ pub(crate) struct Chosen {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Question {
     Election,
+    /// The fate of single entries.
     Entry,
+    /// Which entries have this property.
+    Entries(Property),
     Origin,
     /// "What goes wrong?"
     Harm,
@@ -140,6 +143,14 @@ impl Draft {
     pub(crate) fn example(&self) -> Option<&'static Example> {
         let text = self.text();
         EXAMPLES.iter().find(|example| example.text.trim_end() == text)
+    }
+
+    /// Whether the logs and their prose are those of an example, whatever steps follow them.
+    pub(crate) fn begins_like_example(&self) -> bool {
+        let begins_with_logs = |text: &str| {
+            text.strip_prefix(&*self.logs).is_some_and(|rest| rest.trim().is_empty() || rest.starts_with("\n\n"))
+        };
+        EXAMPLES.iter().any(|example| begins_with_logs(example.text))
     }
 
     /// Whether a paste is a whiteboard of its own, and no addition to this one.

@@ -1,7 +1,7 @@
 //! The changes that people make in the table of the logs.
 
 use raftarium_sim::core::{EntryId, LogIndex, NodeId, Term};
-use raftarium_sim::whiteboard::{Board, INDEX_MAX, Server, Status, TERM_MAX};
+use raftarium_sim::whiteboard::{Board, INDEX_MAX, Marks, Server, TERM_MAX};
 
 /// A change of one server before the first step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -11,7 +11,7 @@ pub(crate) enum Edit {
     /// Changes the term of an entry. Directly after the log, adds an entry with this term.
     EntryTerm(LogIndex, Term),
     RemoveEntry(LogIndex),
-    Status(Status),
+    Marks(Marks),
     /// `None` leaves the value to an assumption, here and in the next two changes.
     Term(Option<Term>),
     /// The candidate, as a position in the list of servers.
@@ -48,7 +48,7 @@ impl Edit {
             }
             Self::RemoveEntry(index) if place(index) < server.log.len() => _ = server.log.remove(place(index)),
             Self::RemoveEntry(_) => {}
-            Self::Status(status) => server.status = status,
+            Self::Marks(marks) => marks.apply(server),
             Self::Term(term) => server.term = term.map(|term| term.min(Term(TERM_MAX))),
             Self::Vote(candidate) => server.vote = candidate.map(id_of),
             Self::Commit(commit) => server.commit = commit,

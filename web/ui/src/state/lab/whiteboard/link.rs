@@ -5,7 +5,7 @@ use std::fmt::Write;
 use raftarium_sim::ShareError;
 use raftarium_sim::core::{EntryId, LogIndex, Term};
 use raftarium_sim::share::text;
-use raftarium_sim::whiteboard::{EXAMPLES, upgrade_from};
+use raftarium_sim::whiteboard::{EXAMPLES, Property, upgrade_from};
 
 use super::{Chosen, Draft, Question};
 use crate::addresses::Route;
@@ -13,9 +13,12 @@ use crate::state::address::{AddressError, number, short};
 
 /// The name of the route.
 pub(crate) const WHITEBOARD: &str = "whiteboard";
-const QUESTIONS: [(&str, Question); 4] = [
+const QUESTIONS: [(&str, Question); 7] = [
     ("election", Question::Election),
     ("entry", Question::Entry),
+    ("committed", Question::Entries(Property::Committed)),
+    ("safe", Question::Entries(Property::Safe)),
+    ("lost", Question::Entries(Property::CanBeLost)),
     ("origin", Question::Origin),
     ("harm", Question::Harm),
 ];

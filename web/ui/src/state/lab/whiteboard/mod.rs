@@ -18,11 +18,12 @@ use std::rc::Rc;
 
 use raftarium_sim::core::{EntryId, Mistakes};
 use raftarium_sim::whiteboard::prediction::Choice;
-use raftarium_sim::whiteboard::{Board, Harm, ReadError, Status, mark, read};
+use raftarium_sim::whiteboard::{Board, Harm, Marks, ReadError, mark, read};
 
 pub(crate) use self::draft::{Chosen, Draft, Field, FieldLine, Paste, Question};
 pub(crate) use self::edit::Edit;
 pub(crate) use self::link::WHITEBOARD;
+pub(crate) use self::prediction::Audience;
 use self::prediction::Prediction;
 pub(crate) use self::unread::Repair;
 pub(crate) use self::versions::Versions;
@@ -77,8 +78,8 @@ pub(crate) enum BoardAction {
     Type(FieldLine, String),
     /// Changes the server at a position.
     Edit(usize, Edit),
-    /// Marks the server at a position as crashed, as the leader or as neither, and keeps the other words of the text.
-    Mark(usize, Status),
+    /// Marks the server at a position as crashed, as the leader, as both or as neither, and keeps the other words of the text.
+    Mark(usize, Marks),
     AddServer,
     /// Inserts a line after this number of steps, and goes there.
     Insert(usize, String),
@@ -162,7 +163,7 @@ impl Editor {
             // The other actions work on the last readable board, and would overwrite the unreadable text.
             _ if self.error.is_some() => {}
             BoardAction::Edit(server, edit) => self.edit_server(server, edit),
-            BoardAction::Mark(server, status) => self.mark(server, status),
+            BoardAction::Mark(server, marks) => self.mark(server, marks),
             BoardAction::Pick(choice) => self.pick(choice),
             BoardAction::AddServer => self.edit(Board::add_server),
             BoardAction::Insert(step, line) => self.splice(step, 0, &[line]),
@@ -254,10 +255,10 @@ impl Editor {
         self.draft.chosen.entry = written.or(self.draft.chosen.entry);
     }
 
-    fn mark(&mut self, position: usize, status: Status) {
-        match mark(&self.draft.text(), position, status) {
+    fn mark(&mut self, position: usize, marks: Marks) {
+        match mark(&self.draft.text(), position, marks) {
             Some(text) => self.replace(Draft { step: self.draft.step, chosen: self.draft.chosen, ..Draft::of(&text) }),
-            None => self.edit_server(position, Edit::Status(status)),
+            None => self.edit_server(position, Edit::Marks(marks)),
         }
     }
 

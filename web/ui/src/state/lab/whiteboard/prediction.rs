@@ -6,10 +6,22 @@ use raftarium_sim::whiteboard::prediction::Choice;
 
 use super::{Chosen, Editor};
 
+/// Who looks at the board.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Audience {
+    /// The author, who gets the answer at once.
+    Author,
+    /// A class that picks its answer in the logs.
+    PickingClass,
+    /// A class that only hears the question.
+    Class,
+}
+
 /// What a class has picked, and whether it has seen the answer.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Prediction {
     pub(crate) picks: Vec<Choice>,
+    pub(crate) offers_picks: bool,
     phase: Phase,
 }
 
@@ -24,9 +36,10 @@ enum Phase {
 }
 
 impl Editor {
-    /// Says whether a class looks at this board. For a class, the board begins without its answer.
-    pub(in crate::state) fn show_to_class(&mut self, has_class: bool) {
-        self.prediction = has_class.then(Prediction::default);
+    /// Says who looks at this board. For a class, the board begins without its answer.
+    pub(in crate::state) fn show_to(&mut self, audience: Audience) {
+        let offers_picks = audience == Audience::PickingClass;
+        self.prediction = (audience != Audience::Author).then(|| Prediction { offers_picks, ..Prediction::default() });
     }
 
     fn phase(&self) -> Option<Phase> {

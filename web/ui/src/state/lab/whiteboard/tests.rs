@@ -1,5 +1,5 @@
 use raftarium_sim::core::{LogIndex, Term};
-use raftarium_sim::whiteboard::{EXAMPLES, Form, Status, Subject, Whiteboard};
+use raftarium_sim::whiteboard::{EXAMPLES, Form, Marks, Status, Subject, Whiteboard};
 
 use super::*;
 use crate::fixture::{after, at, start};
@@ -100,7 +100,7 @@ fn clicks_change_the_text() {
         (0, Edit::EntryTerm(LogIndex(2), Term(0)), THREE),
         (0, Edit::EntryTerm(LogIndex(3), Term(5_000)), "A: 1 1 t999\nB: 1   voted for C\nC: 1 2"),
         (2, Edit::RemoveEntry(LogIndex(2)), "A: 1 1\nB: 1   voted for C\nC: 1"),
-        (2, Edit::Status(Status::Leader), "A: 1 1\nB: 1   voted for C\nC: 1 2   leader"),
+        (2, Edit::Marks(Marks { leads: true, is_down: false }), "A: 1 1\nB: 1   voted for C\nC: 1 2   leader"),
         (0, Edit::Commit(Some(LogIndex(9))), "A: 1 1   commit 2\nB: 1   voted for C\nC: 1 2"),
         (0, Edit::Remove, "B: 1   voted for C\nC: 1 2"),
         (2, Edit::Remove, "A: 1 1\nB: 1"),
@@ -287,7 +287,7 @@ fn a_new_step_keeps_the_prose_around_the_steps() {
 #[test]
 fn a_mark_keeps_the_words_of_the_text_and_can_be_undone() {
     let exercise = "Three servers have these logs.\na = [1, 1]\nb = [1]\nc = [1]\nThe first one fails. Who can win?";
-    let marked = with(&opened(exercise), [BoardAction::Mark(0, Status::Down)]);
+    let marked = with(&opened(exercise), [BoardAction::Mark(0, Marks { leads: false, is_down: true })]);
     assert_eq!(editor(&marked).board.servers[0].status, Status::Down);
     assert!(exercise.lines().all(|line| text(&marked).contains(line)), "{}", text(&marked));
     assert_eq!(text(&with(&marked, [BoardAction::Undo])), exercise);

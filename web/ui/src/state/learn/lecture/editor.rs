@@ -71,6 +71,8 @@ pub(crate) enum Edit {
         part: usize,
         answer: usize,
     },
+    /// Switches the picks of the whiteboard with this index on or off.
+    TogglePicks(usize),
     /// Puts another generated question in the place of the part with this index.
     Redraw(usize, Generated),
     /// Shows the form of a part, or closes the open one.
@@ -112,6 +114,11 @@ impl DraftEditor {
             Edit::ToggleRight { part, answer } => self.change(None, |draft| {
                 if let Some(own) = own_mut(draft, part) {
                     own.toggle_right(answer);
+                }
+            }),
+            Edit::TogglePicks(index) => self.change(None, |draft| {
+                if let Some(part) = draft.parts.get_mut(index) {
+                    part.has_picks = !part.has_picks;
                 }
             }),
             Edit::Redraw(index, question) => self.change(None, |draft| {

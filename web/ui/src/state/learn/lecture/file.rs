@@ -38,6 +38,8 @@ pub(crate) struct Part {
     pub(crate) title: String,
     pub(crate) minutes: u32,
     pub(crate) content: Content,
+    /// Whether the class may pick its answer in the logs of a whiteboard.
+    pub(crate) has_picks: bool,
 }
 
 /// The subject of a part.
@@ -171,7 +173,7 @@ impl Part {
             Content::Included(..) | Content::Whiteboard(_) => 5,
             Content::Generated(_) | Content::Own(_) => 2,
         };
-        Self { title: String::new(), minutes, content }
+        Self { title: String::new(), minutes, content, has_picks: true }
     }
 
     /// Returns a part with a title. It stores the title only if the content gives another one.
@@ -185,7 +187,10 @@ impl Part {
             return Err(format!("{} is no part. Write an object, such as {{\"lesson\": \"2\"}}.", shown(&part)));
         };
         let (title, minutes) = (take_title(&mut fields)?, fields.remove("minutes"));
-        let usual = Self { title, ..Self::new(Content::read(fields)?) };
+        let picks = if fields.contains_key("whiteboard") { fields.remove("picks") } else { None };
+        let has_picks =
+            picks.map_or(Ok(true), |given| given.as_bool().ok_or_else(|| invalid("picks", &given, "true or false")))?;
+        let usual = Self { title, has_picks, ..Self::new(Content::read(fields)?) };
 
         let Some(given) = minutes else { return Ok(usual) };
         let minutes = given.as_u64().and_then(|minutes| u32::try_from(minutes).ok());
@@ -204,6 +209,9 @@ impl Part {
             Content::Own(own) => own.fields().clone(),
         };
         part["minutes"] = self.minutes.into();
+        if !self.has_picks {
+            part["picks"] = false.into();
+        }
         if !self.title.is_empty() {
             part["title"] = self.title.as_str().into();
         }
