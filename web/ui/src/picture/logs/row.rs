@@ -173,8 +173,9 @@ fn pin(pin: Pin, row: &Row) -> Html {
     };
     let style = format!("--at:{}", edge_after(columns_before));
     let owner = row.repair.as_ref().and_then(|repair| repair.pin_owner).map(|owner| owner.to_string());
+    let is_beyond = !row.cells.iter().any(|cell| cell.tile.is_some() && cell.index.0 >= columns_before);
     html! {
-        <span key={name} class={classes!("pin", name)} {style} translate="no" aria-hidden="true">
+        <span key={name} class={classes!("pin", name, is_beyond.then_some("beyond-log"))} {style} translate="no" aria-hidden="true">
             <span data-owner={owner}>{ format!("{name} ") }</span><b>{ value.0 }</b>
         </span>
     }

@@ -34,14 +34,23 @@ pub(crate) fn plate_for(word: &str) -> Point {
 /// Returns all visible messages at `now`: those in flight, and lost ones that still fade.
 pub(crate) fn marks<'a>(messages: &'a [ShownMessage], ring: &'a Ring, now: Instant) -> impl Iterator<Item = Mark<'a>> {
     messages.iter().filter_map(move |message| {
-        let half = match &message.look {
-            Look::Word(word) => plate_for(word),
-            Look::Dot | Look::Shape => Point::default(),
-        };
-        let half = Point::new(half.x * word_scale(ring), half.y * word_scale(ring));
+        let half = half_of(message, ring);
         let flight = flight(&message.packet, now, lane(ring, message, half)?)?;
         Some(Mark { packet: &message.packet, look: &message.look, flight, half })
     })
+}
+
+/// Whether the way of a message is so much shorter than its word that the word would hide the name of a server.
+pub(super) fn hides_name(message: &ShownMessage, ring: &Ring) -> bool {
+    let lane = lane(ring, message, half_of(message, ring));
+    lane.is_some_and(|lane| lane.inset - lane.route.length / 2.0 > ring.radius / 2.0)
+}
+
+/// Returns half the size of a message's word, or zero without a word.
+fn half_of(message: &ShownMessage, ring: &Ring) -> Point {
+    let Look::Word(word) = &message.look else { return Point::default() };
+    let half = plate_for(word);
+    Point::new(half.x * word_scale(ring), half.y * word_scale(ring))
 }
 
 /// Returns the message nearest to `point`. `None` if the point is neither on a word nor within `reach` of a message.

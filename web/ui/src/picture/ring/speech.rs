@@ -11,6 +11,7 @@ use crate::picture::primer::{Concept, Primer};
 use crate::picture::ring::Setting;
 use crate::picture::ring::divide::Divide;
 use crate::picture::ring::layout::Ring;
+use crate::picture::ring::mark::hides_name;
 use crate::picture::words::Word;
 use crate::widgets::trig::within;
 
@@ -80,6 +81,12 @@ pub(super) fn messages(view: &View, cargo: &Cargo, primer: &Primer, ring: &Ring,
             *look = Look::Word(word);
         }
     }
+
+    // A client's box has the same words.
+    let is_of_client = |packet: &PacketView| packet.from.server().is_none() || packet.to.server().is_none();
+    for message in messages.iter_mut().filter(|it| is_of_client(&it.packet) && hides_name(it, ring)) {
+        message.look = Look::Dot;
+    }
     messages
 }
 
@@ -129,7 +136,8 @@ mod tests {
     use std::collections::BTreeSet;
     use std::time::Duration;
 
-    use raftarium_sim::{ClientId, Op};
+    use raftarium_sim::core::NodeId;
+    use raftarium_sim::{ClientId, Command, Op};
 
     use super::*;
     use crate::fixture;
@@ -191,6 +199,20 @@ mod tests {
             let divide = Divide::new(&ring, &[]);
             let all = messages(&timeline.view(), &Cargo::default(), &Primer::default(), &ring, &divide);
             assert!(all.iter().all(|message| message.look == expected), "{width}");
+        }
+    }
+
+    #[test]
+    fn the_word_of_a_request_does_not_hide_the_server_beside_the_client() {
+        let ring = Ring::sample(Size { width: 390.0, height: 230.0 }, 9);
+        for (server, expected) in [(9, Look::Dot), (4, Look::Word("x=1".into()))] {
+            let (mut timeline, op) = (fixture::timeline(9), Op::Put { key: "x".into(), value: "1".into() });
+            let request = Command::Request { client: ClientId(1), server: Some(NodeId(server)), op };
+            timeline.dispatch(request).expect("the client is free");
+
+            let all =
+                messages(&timeline.view(), &Cargo::default(), &Primer::default(), &ring, &Divide::new(&ring, &[]));
+            assert_eq!(all[0].look, expected, "S{server}");
         }
     }
 

@@ -151,7 +151,7 @@ pub(crate) fn Notes(props: &NotesProps) -> Html {
     let go_to = |at: Instant| props.oninput.reform(move |_: MouseEvent| Input::PauseAt(at));
     let axis = props.axis;
     let visible: Vec<&Note> = props.chronicle.notes().iter().filter(|note| axis.has(note.at)).collect();
-    let places = placed(&visible, axis, props.width);
+    let (places, parting) = placed(&visible, props.parting.filter(|at| axis.has(*at)), axis, props.width);
     let notes = visible.iter().zip(places).filter_map(|(note, place)| {
         let class = match note.tone {
             Tone::Broken => "broken",
@@ -177,7 +177,7 @@ pub(crate) fn Notes(props: &NotesProps) -> Html {
             </button>
         })
     });
-    let parting = props.parting.filter(|at| axis.has(*at)).map(|at| {
+    let parting = parting.map(|at| {
         let style = format!("left:{}%", px_percent(axis.percent(at)));
         let words = format!("first difference between A and B, {}", seconds(at));
         html! {
@@ -199,23 +199,29 @@ enum NoteSide {
 }
 
 /// Finds a place for each note, so that no two overlap. More important notes choose first, and then later ones.
-fn placed(notes: &[&Note], axis: Axis, width: f64) -> Vec<NoteSide> {
+/// Also returns `parting` if its sign finds a place.
+fn placed(notes: &[&Note], parting: Option<Instant>, axis: Axis, width: f64) -> (Vec<NoteSide>, Option<Instant>) {
     const SIGN: f64 = 12.0;
     let mut order: Vec<usize> = (0..notes.len()).collect();
     order.order_by_key(|at| (notes[*at].tone, core::cmp::Reverse(*at)));
-    let x = |note: &Note| axis.percent(note.at) / 100.0 * width;
+    let x = |at: Instant| axis.percent(at) / 100.0 * width;
     let mut taken: Vec<(f64, f64)> = Vec::new();
     let mut places = vec![NoteSide::Nowhere; notes.len()];
+
     // First, each sign gets its place. Otherwise, words would hide later signs.
-    for at in &order {
-        let from = x(notes[*at]) - SIGN / 2.0;
-        if !taken.iter().any(|(start, end)| from < *end && from + SIGN > *start) {
-            taken.push((from, from + SIGN));
-            places[*at] = NoteSide::Sign;
-        }
+    let mut take_sign = |at: Instant| {
+        let from = x(at) - SIGN / 2.0;
+        let is_free = !taken.iter().any(|(start, end)| from < *end && from + SIGN > *start);
+        taken.extend(is_free.then_some((from, from + SIGN)));
+        is_free
+    };
+    for at in order.iter().filter(|at| take_sign(notes[**at].at)) {
+        places[*at] = NoteSide::Sign;
     }
+    let parting = parting.filter(|at| take_sign(*at));
+
     for at in order.into_iter().filter(|at| places[*at] == NoteSide::Sign).collect::<Vec<_>>() {
-        let middle = x(notes[at]);
+        let middle = x(notes[at].at);
         let length = notes[at].words.chars().count().min(WORDS_MAX) as f64 * CHARACTER * 0.92 + 6.0;
         let is_free = |from: f64, to: f64| {
             from >= 0.0 && to <= width && !taken.iter().any(|(start, end)| from < *end && to > *start)
@@ -233,7 +239,7 @@ fn placed(notes: &[&Note], axis: Axis, width: f64) -> Vec<NoteSide> {
             taken.push(room);
         }
     }
-    places
+    (places, parting)
 }
 
 #[cfg(test)]
@@ -245,7 +251,19 @@ mod tests {
     }
 
     fn places(notes: &[Note]) -> Vec<NoteSide> {
-        placed(&notes.iter().collect::<Vec<_>>(), Axis::covering(Instant::from_millis(9_000)), 1_000.0)
+        beside_parting(notes, None).0
+    }
+
+    fn beside_parting(notes: &[Note], parting: Option<Instant>) -> (Vec<NoteSide>, Option<Instant>) {
+        placed(&Vec::from_iter(notes), parting, Axis::covering(Instant::from_millis(9_000)), 1_000.0)
+    }
+
+    #[test]
+    fn the_first_difference_covers_no_note() {
+        let crash = [note(1, 5_000, Tone::Fault, "S1 crashes")];
+        let [at_once, soon] = [5_001, 5_300].map(|millis| Some(Instant::from_millis(millis)));
+        assert_eq!(beside_parting(&crash, at_once), (vec![NoteSide::Right], None));
+        assert_eq!(beside_parting(&crash, soon), (vec![NoteSide::Left], soon));
     }
 
     #[test]
