@@ -97,6 +97,9 @@ impl Station {
             Self::Lesson(number) => progress.has_lesson(number),
             Self::Task(number) => {
                 let is_open = [Some(Self::Lesson(number)), Some(self)].contains(&progress.station());
+                // A second look at a skipped task doesn't undo a finished course.
+                let is_open =
+                    is_open && !(Self::Exam.is_done(progress) && (1..=LESSONS).all(|it| progress.has_lesson(it)));
                 progress.has_task(number) || progress.has_lesson(number) && !is_open
             }
             Self::Exam => progress.open_exercises().next().is_none(),
@@ -175,7 +178,9 @@ mod tests {
         let parts: String = (1..=LESSONS).map(|number| format!("{number}-a=1 {number}-b ")).collect();
         assert_eq!(Station::next(&Progress::read(&parts)), Exam);
         let exam: String = Progress::default().open_exercises().map(|number| format!("{number}-c+ ")).collect();
-        assert_eq!(Station::next(&Progress::read(&(parts + &exam))), End);
+        for place in ["", ">task-4 "] {
+            assert_eq!(Station::next(&Progress::read(&format!("{place}{parts}{exam}"))), End);
+        }
     }
 
     #[test]

@@ -13,7 +13,7 @@ const STOP_WORDS: &str = "a about actually advance algorithm also am an and any 
     understand understanding us ve want was we were what when where which while why will with wondering would you your";
 
 /// Other words and irregular forms, each with the word that the library uses.
-const SYNONYMS: [(&str, &str); 24] = [
+const SYNONYMS: [(&str, &str); 27] = [
     ("node nodes peer peers replica replicas", "server"),
     ("master primary", "leader"),
     ("slave slaves secondary", "follower"),
@@ -36,7 +36,10 @@ const SYNONYMS: [(&str, &str); 24] = [
     ("1", "one"),
     ("2", "two"),
     ("3", "three"),
+    ("4", "four"),
     ("5", "five"),
+    ("6", "six"),
+    ("7", "seven"),
     ("8", "eight"),
 ];
 

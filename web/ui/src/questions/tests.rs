@@ -78,6 +78,20 @@ fn a_search_suggests_up_to_ten_entries() {
 }
 
 #[test]
+fn a_short_question_finds_its_answer_first() {
+    let questions = questions();
+    for (text, title) in [
+        ("can there be two leaders at once", "two leaders"),
+        ("2 leaders simultaneously", "two leaders"),
+        ("why 5 nodes and not 4", "odd number"),
+        ("why not 6 nodes", "odd number"),
+    ] {
+        let first = &questions.closest(text)[0].question;
+        assert!(first.contains(title), "{text}: {first}");
+    }
+}
+
+#[test]
 fn figure_8_is_found_first_and_listed_by_its_name() {
     let questions = questions();
     for text in ["Figure 8", "fig. 8", "the figure 8 problem", "figure8", "Fig8", "figure eight", "Raft paper Figure 8"]

@@ -12,7 +12,7 @@ use crate::state::history::StopId;
 use crate::state::learn::attack::OpenedLevel;
 use crate::state::learn::lesson::LessonState;
 use crate::state::learn::questions::{AnswerPage, Answered, Loaded};
-use crate::state::{Extras, Offer, Opened, Wanted};
+use crate::state::{Extras, Offer, Opened, Shelf, Wanted};
 
 /// The runs that may replace the displayed one. A new run cancels all of them.
 #[derive(Clone, Default)]
@@ -46,6 +46,8 @@ pub(crate) enum OpenAction {
     },
     /// Fetches a lesson that comes with the page, and opens it.
     Want(Wanted),
+    /// Does the same for a result on this tab of the library.
+    TakeResult(Shelf, Wanted),
     /// The lesson could not be fetched, for this reason.
     CannotFetch(String),
     /// Opens a lesson.

@@ -73,7 +73,7 @@ pub(crate) fn Library(&Props { shelf }: &Props) -> Html {
     let take = {
         let (ask, leave, modal) = (ask.clone(), leave.clone(), modal.clone());
         Callback::from(move |at: usize| match at.checked_sub(first_row).map(|row| &targets[row]) {
-            Some(Target::File(wanted)) => leave.emit(Action::from(OpenAction::Want(wanted.clone()))),
+            Some(Target::File(wanted)) => leave.emit(Action::from(OpenAction::TakeResult(shelf, wanted.clone()))),
             Some(Target::Page(address)) => {
                 modal.close();
                 location::follow(address);

@@ -65,7 +65,11 @@ fn main_button(dispatch: &Dispatch, state: &State, lesson: &LessonState) -> Step
 
     if let Some(question) = lesson.question() {
         let needs_answer = lesson.is_test() || state.lectures.seat.is_some() && lesson.asks_in_lecture();
-        return if needs_answer { StepButton::next(None) } else { past_question(next, question, wording) };
+        return if needs_answer {
+            StepButton::next(None).labelled("Answer first")
+        } else {
+            past_question(next, question, wording)
+        };
     }
     if !lesson.ends() {
         return match wording.tour() {

@@ -23,7 +23,7 @@ use raftarium_sim::BUDGET;
 use raftarium_sim::core::Instant;
 use serde::{Deserialize, Serialize};
 
-use crate::state::{Page, State};
+use crate::state::{Page, Shelf, State};
 
 /// The most stops in memory. A return to an older one plays its run again.
 const LEFT_MAX: usize = 20;
@@ -45,6 +45,8 @@ pub(crate) struct History {
     left: Rc<Vec<State>>,
     /// Whether the address bar has a link that the page doesn't show, because it still loads or is unreadable.
     pub(crate) holds_address: bool,
+    /// The stop at which the visitor has last taken a result of the library, and its tab. Back shows these results again.
+    searched: Option<(StopId, Shelf)>,
 }
 
 /// A new run that was undone.

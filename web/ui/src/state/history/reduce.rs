@@ -11,7 +11,7 @@ use crate::state::history::rebuild::SavedBranch;
 use crate::state::history::saved::Unread;
 use crate::state::history::{Cover, History, StopId, Undone, saved};
 use crate::state::learn::lesson::Learning;
-use crate::state::{About, Dialog, NoticeAction, Opening, Page, Place, Shelf, State, address, last_run};
+use crate::state::{About, Dialog, NoticeAction, Opening, Page, Place, Shelf, State, Wanted, address, last_run};
 
 /// The highest number of a branch. It bounds the work for a damaged text.
 const NUMBER_MAX: u32 = 10_000;
@@ -72,7 +72,11 @@ impl State {
             return self.run.version += 1;
         }
 
-        let Err(unread) = stop.map_or(Err(Unread::Missing), |stop| self.return_to(stop)) else { return };
+        let searched = self.history.searched.take_if(|(searched, _)| Some(*searched) == stop);
+        let Err(unread) = stop.map_or(Err(Unread::Missing), |stop| self.return_to(stop)) else {
+            searched.inspect(|(_, shelf)| self.panels.show_dialog(Dialog::Library(*shelf), true));
+            return;
+        };
         self.open_address(link);
         if let (Some(_), Some(wanted)) = (stop, &mut self.opening.wanted) {
             Rc::make_mut(wanted).resume_tour();
@@ -82,6 +86,12 @@ impl State {
                 "The work that this tab had saved is damaged, or from a later version. The page shows its address.";
             self.show_notice(About::Address, text.to_owned());
         }
+    }
+
+    /// Opens a result that the library has shown on this tab.
+    pub(in crate::state) fn take_result(&mut self, shelf: Shelf, wanted: Wanted) {
+        self.history.searched = Some((self.history.here, shelf));
+        self.opening.wanted = Some(Rc::new(wanted));
     }
 
     /// Opens the content of an address. An unreadable one leaves the run as it is.

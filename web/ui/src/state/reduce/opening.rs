@@ -49,6 +49,7 @@ impl State {
             OpenAction::ReadRecording(request) => self.opening.reading = request,
             OpenAction::OpenForeign { name, file, checked } => self.open_foreign(&name, file, *checked),
             OpenAction::Want(wanted) => self.opening.wanted = Some(Rc::new(wanted)),
+            OpenAction::TakeResult(shelf, wanted) => self.take_result(shelf, wanted),
             OpenAction::CannotFetch(why) => self.give_up_fetching(why),
             OpenAction::OpenLesson(opened) => self.open_lesson(*opened),
             OpenAction::OpenTour(lesson) => self.open_beat(*lesson),

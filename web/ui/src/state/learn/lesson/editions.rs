@@ -7,7 +7,7 @@ use raftarium_sim::core::Instant;
 use raftarium_sim::scenario::{Scenario, Step};
 
 use crate::progress::saved_place::{Edition, SavedPlace};
-use crate::progress::{LESSONS, Progress};
+use crate::progress::{LESSONS, Progress, TOUR};
 use crate::state::{Shelf, Wanted};
 
 /// The microsecond at which each beat of the first edition began, for each lesson. Links with `at=` refer to these runs.
@@ -33,7 +33,9 @@ impl Wanted {
         match progress.place.clone()? {
             SavedPlace::Start(_) => None,
             SavedPlace::Screen { name, language } => Some(Self::tour_at(&name, &language.unwrap_or_default())),
-            SavedPlace::Beat { file, beat, edition } => Some(Self { beat, edition, ..Self::new(Shelf::Lessons, file) }),
+            SavedPlace::Beat { file, beat, edition } => {
+                Some(Self { beat, edition, skips_recap: progress.has(TOUR), ..Self::new(Shelf::Lessons, file) })
+            }
         }
     }
 

@@ -92,9 +92,10 @@ fn a_learner_who_has_won_everything_has_finished_and_returns_to_the_map_from_any
 }
 
 #[test]
-fn skipping_the_last_open_task_finishes_the_course() {
-    let state = visit(&format!(">task-3 {}", everything_won().replace("task-3", "")));
-    assert_eq!(Station::next(&state.visitor.progress), Station::Task(3));
+fn a_finished_course_stays_finished_while_a_skipped_task_is_open() {
+    let state = act(visit(&everything_won().replace("task-3", "")), PlaceAction::GoTo(Station::Task(3)));
+    assert_eq!(state.place.station(), Some(Station::Task(3)));
+    assert_eq!(Station::next(&state.visitor.progress), Station::End);
     assert_eq!(Station::next(&press(state).visitor.progress), Station::End);
 }
 

@@ -127,14 +127,14 @@ fn back_reaches_every_beat_and_next_continues_a_recap_step_by_step() {
 }
 
 #[test]
-fn links_saved_places_and_a_learner_without_the_tour_get_the_whole_lesson() {
+fn links_and_a_learner_without_the_tour_get_the_whole_lesson() {
     let linked = |link: String| match parse(&link) {
         Ok(AddressContent::Lesson(wanted)) => wanted,
         _ => panic!("{link}"),
     };
 
     for file in File::all() {
-        let saved = Progress::read(&format!("@{}/s1 {TOUR}", file.name));
+        let saved = Progress::read(&format!("@{}/s1", file.name));
         let requests = [
             (Wanted::lesson_on_path(file.number, &Progress::default()), 0),
             (linked(format!("#lesson={}", file.number)), 0),
@@ -145,6 +145,15 @@ fn links_saved_places_and_a_learner_without_the_tour_get_the_whole_lesson() {
             let entered = walk(file.open(&wanted));
             assert_eq!(beats(&entered), Vec::from_iter(first..lesson(&entered[0]).required_len()), "{wanted:?}");
         }
+    }
+}
+
+#[test]
+fn a_saved_place_after_the_tour_continues_without_the_recap() {
+    for file in File::all() {
+        let short_way = beats(&walk(file.open_after_tour()));
+        let saved = Progress::read(&format!("@{}/s{} {TOUR}", file.name, short_way[1]));
+        assert_eq!(beats(&walk(file.open(&Wanted::saved_place(&saved).expect("a place")))), short_way[1..]);
     }
 }
 
