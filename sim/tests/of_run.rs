@@ -30,6 +30,14 @@ fn told(run: &Run, until: Instant, what: &str) -> Scenario {
     assert_eq!(played.timeline.world(), itself.world(), "{what}\n{text}");
     let done: Vec<&Timed> = run.commands.iter().filter(|timed| timed.at <= until).collect();
     assert_eq!(played.timeline.run().commands.iter().collect::<Vec<_>>(), done, "{what}");
+
+    let figure = Scenario::figure_of_run(run, until).expect("it was told");
+    assert_eq!(
+        figure.play().map(|played| played.timeline.hash()).ok(),
+        Some(itself.hash()),
+        "{what}\n{}",
+        figure.to_json()
+    );
     scenario
 }
 
@@ -81,17 +89,11 @@ fn actions_of_a_user_become_readable_steps() {
     assert_eq!(
         lines[steps + 1..end - 1],
         [
-            r#"{ "say": "The servers start." },"#,
-            r#"{ "at": 185.974, "expect": [{ "leads": "S1" }] },"#,
-            r#"{ "say": "S1 has won the election for term 1." },"#,
+            r#"{ "at": 185.974, "say": "S1 is the leader of term 1.", "expect": [{ "leads": "S1" }] },"#,
             r#"{ "at": 900, "do": [{ "put": { "client": 1, "key": "x", "value": "1" } }] },"#,
-            r#"{ "say": "C1 sends a request to the leader: put x=1." },"#,
             r#"{ "at": 1200, "do": [{ "crash": "S2" }, { "cut": { "from": "S1", "to": "S3", "both": true } }] },"#,
-            r#"{ "say": "The link between S1 and S3 is cut." },"#,
             r#"{ "at": 1500, "do": [{ "try": { "crash": "S2" } }] },"#,
-            r#"{ "say": "The command failed: S2 has crashed; restart it first." },"#,
             r#"{ "at": 2500, "do": [{ "restart": "S2" }] },"#,
-            r#"{ "say": "S2 restarts in term 1 with 2 entries." },"#,
             r#"{ "at": 2600 }"#,
         ],
         "{text}"
@@ -106,6 +108,23 @@ fn actions_of_a_user_become_readable_steps() {
     ] {
         assert!(lines.contains(&said), "{said} is not in\n{text}");
     }
+}
+
+#[test]
+fn each_caption_of_a_figure_follows_its_event() {
+    let run = three(vec![at(1_200_001, Command::Crash { server: S1 })]);
+    let figure = Scenario::figure_of_run(&run, Instant::from_millis(2_000)).expect("a short run");
+    let beats = Lesson::read(&figure.to_json()).expect("it was just written").steps;
+    let times = Vec::from_iter(beats.iter().filter_map(|step| step.at));
+
+    // A caption is shown from the time of the step before it.
+    let mut captions = Vec::new();
+    for (number, step) in figure.steps.iter().enumerate() {
+        captions.extend(step.say.as_deref().map(|say| (say, number.checked_sub(1).map(|before| times[before]))));
+    }
+    assert_eq!(captions[0], ("The servers start.", None));
+    assert_eq!(captions[1], ("S1 has won the election for term 1.", Some(Instant::from_micros(185_974))));
+    assert!(captions[2].0.contains("S1 crashes") && captions[2].1 >= Some(Instant::from_millis(1_200)), "{captions:?}");
 }
 
 #[test]
@@ -130,7 +149,7 @@ fn a_scenario_omits_commands_after_its_end() {
     let run = three(vec![at(500_000, Command::Crash { server: S1 }), at(900_000, Command::Restart { server: S1 })]);
     let scenario = told(&run, Instant::from_millis(700), "half of it");
     assert_eq!(scenario.steps.iter().map(|step| step.acts.len()).sum::<usize>(), 1);
-    assert_eq!(told(&run, Instant::ZERO, "nothing of it").steps.len(), 2, "the first caption, and the end");
+    assert_eq!(told(&run, Instant::ZERO, "nothing of it").steps.len(), 1);
 }
 
 /// One command of each kind. Most are refused when their time comes, and the scenario describes this as well.
@@ -254,11 +273,9 @@ fn a_scenario_from_a_run_expects_the_observed_outcome() {
     assert_eq!((lesson.title.as_str(), lesson.source.as_str()), ("3 servers, seed 42", "a saved run"));
     assert_eq!(lesson.look, "At the end: S1 is the leader; S2 has crashed; the term of all servers is 1.");
     assert!(lesson.outcome.is_some_and(|outcome| outcome.expected));
-    let did = Vec::from_iter(lesson.steps.iter().flat_map(|step| &step.did));
-    assert_eq!(did, ["C1 sends a request to the leader: put x=1.", "S2 loses power."], "nothing is told twice");
-    let mut at = Vec::from_iter(lesson.steps.iter().filter_map(|step| step.at).map(Instant::as_micros));
-    at.dedup_by_key(|at| *at / 1_000);
-    assert_eq!(at, [0, 185_974, 900_000, 1_200_000, 1_500_000]);
+    assert_eq!(lesson.steps[2].did, ["S2 loses power."]);
+    let at: Vec<_> = lesson.steps.iter().map(|step| step.at.map(|at| at.as_micros())).collect();
+    assert_eq!(at, [Some(185_974), Some(900_000), Some(1_200_000), Some(1_500_000)], "nothing is told twice");
 
     let other = text.replace(r#""key": "x", "is": "1""#, r#""key": "x", "is": "2""#);
     let told = Lesson::read(&other).expect("it can be played").outcome.expect("a scenario has one");

@@ -31,7 +31,7 @@ pub(crate) fn html(state: &State, captions: Captions, script: &str) -> Result<St
             (format!("run=\"{}\" controls=\"play back restart\"", escape(&link)), String::new())
         }
         Captions::Editable => {
-            let scenario = Scenario::of_run(&run.shared(None).run, now);
+            let scenario = Scenario::figure_of_run(&run.shared(None).run, now);
             let scenario = scenario.map_err(|why| format!("This run is no scenario: {why}."))?;
 
             // The introduction of a saved run tells its end. In a script, a key or a value with `<` could end the element.

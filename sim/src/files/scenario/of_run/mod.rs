@@ -1,7 +1,7 @@
 //! Converts a run to a scenario. Commands become steps, and the state at the end becomes conditions.
 //!
-//! A reader sees the text of a step while the run plays up to that step, and through the steps without a text that follow it. So
-//! each caption gets a step of its own, right after its event. It then never announces something that hasn't happened yet.
+//! In a figure, a reader sees the text of a step while the run plays up to that step, and through the steps without a text that
+//! follow it. So each caption of a figure gets a step of its own, right after its event, and never announces it too early.
 
 mod seen;
 
@@ -54,21 +54,31 @@ impl Scenario {
     /// Commands after `until` are left out. A run has no `title`, `chapter`, `look` or captions, so the generated
     /// ones should be rewritten.
     pub fn of_run(run: &Run, until: Instant) -> Result<Self, Untold> {
+        Self::convert(run, until, Captions::OfElections)
+    }
+
+    /// Like [`of_run`](Self::of_run), but with the captions of a figure.
+    #[doc(hidden)]
+    pub fn figure_of_run(run: &Run, until: Instant) -> Result<Self, Untold> {
+        Self::convert(run, until, Captions::AfterEachEvent)
+    }
+
+    fn convert(run: &Run, until: Instant, captions: Captions) -> Result<Self, Untold> {
         if until > Instant::ZERO + LENGTH_MAX {
             return Err(Untold::TooLong { given: until });
         }
         let commands = run.commands.iter().filter(|timed| timed.at <= until).cloned().collect();
         let timeline = Timeline::replay(Run { setup: run.setup.clone(), commands })?;
+
+        // A step can't come before the commands of the very first moment.
+        let has_opening =
+            captions == Captions::AfterEachEvent && run.commands.first().is_none_or(|first| first.at > Instant::ZERO);
         let mut teller = Teller {
             timeline,
             story: Story::default(),
             steps: Vec::new(),
-            // A step can't come before the commands of the very first moment.
-            caption: run
-                .commands
-                .first()
-                .is_none_or(|first| first.at > Instant::ZERO)
-                .then(|| "The servers start.".into()),
+            captions,
+            caption: has_opening.then(|| "The servers start.".into()),
             elected: Vec::new(),
             open: None,
         };
@@ -111,11 +121,19 @@ fn look(end: &[Condition], broken: &[Rule]) -> String {
     format!("At the end: {}.", words.join("; "))
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Captions {
+    /// The page tells the commands of a scenario by itself.
+    OfElections,
+    AfterEachEvent,
+}
+
 /// The state of a conversion, which replays the run.
 struct Teller {
     timeline: Timeline,
     story: Story,
     steps: Vec<Step>,
+    captions: Captions,
     /// The caption for the last step. It waits, because further acts can join that step.
     caption: Option<String>,
     /// The elections that were won, but have no step yet.
@@ -142,7 +160,9 @@ impl Teller {
             (None, _) => self.push(Step { at: Some(ms(at)), first: true, acts, ..Step::default() }),
         }
         self.open = after.map(|_| at);
-        self.caption = together.last().map(|timed| self.describe(timed));
+        if self.captions == Captions::AfterEachEvent {
+            self.caption = together.last().map(|timed| self.describe(timed));
+        }
     }
 
     /// Returns the sentence of the lab for the action that has ended with this command.
@@ -205,8 +225,12 @@ impl Teller {
             let node = servers.find(|known| known.id == server).and_then(|known| known.node());
             if node.is_some_and(|node| node.role() == Role::Leader) {
                 let expect = [Condition::Leads(Name(server))].into();
-                self.push(Step { at: Some(ms(at)), expect, ..Step::default() });
-                self.caption = Some(format!("{server} has won the election for term {term}."));
+                let (say, later) = match self.captions {
+                    Captions::OfElections => (Some(format!("{server} is the leader of term {term}.")), None),
+                    Captions::AfterEachEvent => (None, Some(format!("{server} has won the election for term {term}."))),
+                };
+                self.push(Step { at: Some(ms(at)), say, expect, ..Step::default() });
+                self.caption = later;
                 self.open = None;
             }
         }
