@@ -14,13 +14,13 @@ const here = (page) => page.locator('[aria-current="step"]');
 test("each part has a question and a picture, and the open part leads to its chapter", async (t) => {
   const { page, person } = await meet(visit, t, "#learn");
   await page.locator(".thumbnail > svg").nth(11).waitFor();
-  await page.getByRole("link", { name: /^Read it/ }).waitFor();
+  await page.getByRole("link", { name: /^Article: / }).waitFor();
   const controls = page.locator("main :is(a, button):visible");
   assert.ok((await controls.count()) <= 22, (await controls.allInnerTexts()).join());
 
   for (let number = 1; number <= 10; number++) {
-    await person.part(number).getByText(/\?$/).click();
-    await page.getByRole("group", { name: `Part ${number}`, exact: true }).getByRole("link", { name: /^Read it/ }).waitFor();
+    await person.part(number).locator("strong", { hasText: /\?$/ }).click();
+    await page.getByRole("group", { name: `Part ${number}`, exact: true }).getByRole("link", { name: /^Article: / }).waitFor();
     assert.equal(await page.locator(".contents").count(), 1);
   }
 });

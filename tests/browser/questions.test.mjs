@@ -275,3 +275,14 @@ test("a plain page leads to its run, and without the host the stored program sho
   await answer(page).getByText(named("partition").answer).waitFor();
   await answer(page).getByRole("img").first().waitFor();
 });
+
+test("the browser's Back returns from an answer to the results of the search", async (t) => {
+  const { page, person } = await meet(visit, t, "#learn");
+  await person.pickOnMap("Go further", "Questions");
+  await person.choice("Search").fill("can there be two leaders at once");
+  await library(page).getByRole("option").first().getByText(named("partition").question).click();
+  await arrived(page, "#question=partition");
+
+  await page.goBack();
+  await library(page).getByRole("option").first().getByText(named("partition").question).waitFor();
+});

@@ -26,7 +26,7 @@ test("the addresses of 0.1.3 open", async (t) => {
     ["#rules", heading("The rules of Raft")],
     ["#practice", page.locator(".quiz")],
     ["#whiteboard", page.getByRole("region", { name: "Logs and votes" })],
-    ["#whiteboard=figure-8&step=11&entry=2-2&answer=entry", heading("Insert a step after step 11")],
+    ["#whiteboard=figure-8&step=11&entry=2-2&answer=entry", page.getByText("Step 11 of 16")],
     [links.practice, page.locator(".quiz").getByRole("button", { name: /^S2 index 4.*term 5/ })],
     ["#teach", person.field("Title of the lecture")],
     ["#lecture=raft-in-50-minutes", heading("Raft in 50 minutes")],

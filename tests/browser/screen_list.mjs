@@ -136,7 +136,7 @@ export const SCREENS = {
     await person.shortcut("3");
   }],
   // The whiteboard.
-  whiteboard: onWhiteboard("figure-7", (board) => board.table.getByRole("button", { name: /^\(a\) term/ }).click()),
+  whiteboard: onWhiteboard("figure-7", (board) => board.table.getByRole("button", { name: /^\(a\)(?! index)/ }).click()),
   "whiteboard-step": onWhiteboard("figure-8&step=16"),
   "whiteboard-messages": onWhiteboard("late-append&step=5"),
   "whiteboard-error": onWhiteboard("impossible", (board) => board.logs.fill("S1: 1\nS1: 2")),

@@ -151,6 +151,24 @@ test("a teacher drops a file with results on the open dialog", async (t) => {
   await page.getByRole("row", { name: "Student 1 0 of 1 wrong" }).waitFor();
 });
 
+test("a teacher sees the page's question beside their own, and a student's Next leads past a whiteboard", async (t) => {
+  const { page, person } = await meet(visit, t, "#teach", STILL);
+  await page.getByRole("main").getByRole("button", { name: "Whiteboard", exact: true }).click();
+  await person.button("Figure 7: who can win?").click();
+  await page.getByRole("textbox", { name: /^Logs and steps/ }).fill("Which servers cannot win?\nS1: 1 2\nS2: 1 2\nS3: 1");
+  await page.getByText("You ask: Which servers cannot win?").waitFor();
+  await page.getByRole("checkbox", { name: /Pick the servers that can win/ }).uncheck();
+
+  const link = await copyLink(person);
+  const { page: phone, person: student } = await meet(visit, t, `${link}&part=1`, { ...STILL, size: { width: 390, height: 664 } });
+  await student.button("Show the answer").waitFor();
+  assert.equal(await phone.locator(".invitation, .choice").count(), 0);
+  await student.button("Show the answer").click();
+  await phone.getByText(/^S1 and S2 can win/).waitFor();
+  await phone.locator("#next-step").click();
+  await phone.locator("main.slide").waitFor();
+});
+
 test("a result in UTF-16 is counted if it has a byte-order mark", async (t) => {
   const { page, person } = await meet(visit, t, "#teach");
   await person.button("Results of a class…").click();
@@ -194,7 +212,7 @@ test("a presented whiteboard has large logs and step text, and small cards", asy
 
   for (const size of [{ width: 1280, height: 720 }, { width: 1920, height: 1080 }]) {
     await page.setViewportSize(size);
-    for (const selector of [".log-frame .cell", ".told > p:last-of-type"]) {
+    for (const selector of [".log-frame .cell", ".told > .move"]) {
       await eventually(`${selector} is large and in sight at ${size.width} px`, async () => {
         const [shown, card] = [await measure(selector), await measure(".step-bar .position")];
         return shown.type > 1 / 40 && shown.type > 1.3 * card.type && shown.bottom <= 1;

@@ -102,7 +102,7 @@ test("cells change by keyboard and by touch, and Undo restores the typed text", 
   await board.ask("Who can win?");
   await board.button("Change").tap();
   await board.button("Add a server").tap();
-  await board.table.getByRole("button", { name: /^c term/ }).tap();
+  await board.table.getByRole("button", { name: /^c(?! index)/ }).tap();
   await board.button("Leader").tap();
   await page.getByLabel("Commit index").fill("1");
   assert.equal(await board.logs.inputValue(), "a: 1\nb: 1\nc: 1 3   leader, commit 1\nS4: empty");

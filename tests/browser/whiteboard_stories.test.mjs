@@ -14,6 +14,7 @@ test("the page stops at a line that is not understood, until it is replaced or a
   assert.equal(await board.button("Next").getAttribute("aria-disabled"), "true");
   assert.equal(await page.locator(".lines .played").count(), 1);
   assert.equal(await page.locator("main :is(.impossible, .problem)").count(), 0);
+  await board.ask("Who can win?");
   await page.getByText("For the logs as drawn:").waitFor();
 
   await board.press("Use “S2 crashes”");
@@ -25,6 +26,7 @@ test("the page stops at a line that is not understood, until it is replaced or a
 
   await board.paste("S1: 1\nthe weather turns bad\nS2: 1\nS3: 1\nS1 wins\nand it gets worse");
   await page.getByText("The start", { exact: true }).waitFor();
+  await board.ask("Who can win?");
   await page.getByText("For the logs as drawn:").waitFor();
   await board.press("Make notes of all 2 such lines");
   await board.table.getByRole("button", { name: /^S1 leader/ }).waitFor();

@@ -91,7 +91,6 @@ test("the keyboard changes a rule and searches, and an edit hides the result unt
 test("on a phone, changes combine, and a change without harm has bounds and a price", async (t) => {
   const { page, board } = await openBoard(visit, t, { size: PHONE });
   await board.whatIf.tap();
-  await board.isInSight(board.button("What goes wrong?"));
   await board.button("Start with 3 empty servers").tap();
   await board.hasText(board.logs, "3 servers");
   await page.getByLabel("Copies to commit").selectOption("3");

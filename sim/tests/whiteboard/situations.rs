@@ -341,3 +341,10 @@ fn a_crashed_leader_can_have_a_successor_or_be_long_gone() {
         assert_eq!(answer.possible, Some(true), "{text}");
     }
 }
+
+#[test]
+fn prose_in_the_line_of_the_logs_is_listed_as_unused() {
+    let text = "The logs are S1: 1 2, S2: 1 2, S3: 1. S1 was the leader and has crashed. Who can win?";
+    let unused = Vec::from_iter(read(text).expect("a board").unused.into_iter().map(|line| line.text));
+    assert_eq!(unused, ["S1 was the leader and has crashed."]);
+}

@@ -69,7 +69,13 @@ impl Story {
     fn add_upper(&mut self, line: &Plain, next: Option<&Plain>, zone: Zone, servers: &mut [Written]) {
         match &line.kind {
             LineKind::Members | LineKind::Size | LineKind::Change | LineKind::Log => {}
-            LineKind::SentenceWithLogs => self.question.push(line.written.clone()),
+            LineKind::SentenceWithLogs => {
+                // Each log has one of these signs after its name. The other sentences of the line are prose.
+                let mut sentences = prose::sentences(&line.written);
+                sentences.retain(|sentence| !sentence.contains([':', '=', '[', '：']));
+                self.add_unused(line.number, &sentences.join(" "));
+                self.question.push(line.written.clone());
+            }
             LineKind::Doubtful(_) if zone == Zone::AboveLogs && prose::is_numbered_title(line) => {
                 self.add_text(line.number, line.written.clone());
             }

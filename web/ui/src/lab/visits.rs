@@ -508,8 +508,11 @@ fn the_stage_is_true_and_can_be_read(part: Part) {
 }
 test_in_two_parts!(the_stage_is_true_and_can_be_read);
 
+/// Something that a visitor does, which depends on the state.
+type Deed<'a> = &'a dyn Fn(&State) -> Vec<Action>;
+
 /// Plays a visit with these actions, which all get the checks of the random visits. Returns the last sentence.
-fn play(seed: u64, actions: &[&dyn Fn(&State) -> Vec<Action>]) -> String {
+fn play(seed: u64, actions: &[Deed<'_>]) -> String {
     let state = Rc::new(State::new(Setup { seed, servers: 5, ..Setup::default() }, true));
     let unread_ms = reading_ms(&state.run.headline.line.text);
     let mut visit = Visit { unread_ms, state, seen: BTreeSet::new(), clusters: Default::default() };

@@ -61,9 +61,9 @@ pub(super) fn TextField(Props { shown, field }: &Props) -> Html {
     });
     let placeholder = match field {
         // Example logs above real steps would look like their start.
-        Field::Logs if !shown.editor.draft.then.is_empty() => "All logs start empty.",
-        Field::Logs => "S1: 1 1 2\nS2: 1 1\nS3: 1",
-        Field::Then => "S1 wins with S2 S3",
+        Field::Logs if !shown.editor.draft.then.is_empty() => "All logs start empty.".to_owned(),
+        Field::Logs => "S1: 1 1 2\nS2: 1 1\nS3: 1".to_owned(),
+        Field::Then => format!("{} wins", shown.editor.board.servers.first().map_or("S1", |server| &server.name)),
     };
     let unread = unread_lines(shown, field).first().copied();
     let problem_id = format!("{}-problem", id(field));

@@ -1,5 +1,6 @@
 //! The drawer "Why?": the reasons for the open answer, with all its proofs.
 
+use raftarium_sim::outlook::Fate;
 use raftarium_sim::whiteboard::prediction::Topic;
 use raftarium_sim::whiteboard::{Answer, EntryAnswer, Property};
 use yew::prelude::*;
@@ -47,10 +48,13 @@ fn election(shown: &Shown) -> Html {
 
 fn entries(shown: &Shown, answer: &Answer) -> Html {
     let of_entry = |entry: &EntryAnswer| {
+        let rival =
+            answer.entries.iter().find(|it| it.index == entry.index && it.term != entry.term && it.fate == Fate::Safe);
+        let rival = rival.map(|it| format!("Every later leader has the entry of term {} at this index. ", it.term));
         html! {
             <p>
                 <strong>{ format!("Entry {} of term {}: ", entry.index, entry.term) }</strong>
-                { &entry.reason }{ " " }{ &entry.commitment }
+                { rival }{ &entry.reason }{ " " }{ &entry.commitment }
             </p>
         }
     };
@@ -61,10 +65,5 @@ fn entries(shown: &Shown, answer: &Answer) -> Html {
         Some(last) => vec![last],
         None => shown.explained_entries(),
     };
-    html! {
-        <>
-            { for explained.into_iter().map(of_entry) }
-            <p class="muted">{ "Click an entry to ask about it." }</p>
-        </>
-    }
+    explained.into_iter().map(of_entry).collect()
 }

@@ -1,7 +1,8 @@
 //! The sentence of the displayed step, and the whiteboard's step bar.
 
 use gloo_timers::callback::Timeout;
-use raftarium_sim::whiteboard::{Outcome, StepAnswer};
+use raftarium_sim::core::Term;
+use raftarium_sim::whiteboard::{Outcome, Server, StepAnswer};
 use yew::prelude::*;
 
 use super::moves;
@@ -99,9 +100,20 @@ fn told(shown: &Shown, step: &StepAnswer) -> Html {
                 if !step.note.is_empty() {
                     <em dir="auto">{ &step.note }</em>
                 }
+                { later_term(shown).map(|term| html! { <span>{ format!("The history of these logs ends in term {term}.") }</span> }) }
             </p>
         </>
     }
+}
+
+/// At the first step, returns the term of the servers if it would surprise, because neither an entry nor the text has it.
+fn later_term(shown: &Shown) -> Option<Term> {
+    let servers = &shown.editor.board.servers;
+    let written =
+        servers.iter().flat_map(|server| server.log.iter().map(|entry| entry.term).chain(server.term)).max()?;
+    let term = (0..servers.len()).filter_map(|server| Some(shown.before(server)?.term)).max()?;
+    let is_from_history = shown.answer()?.origin.history.is_some() && !servers.iter().any(Server::is_marked_leader);
+    (shown.position() == 1 && is_from_history && term > written).then_some(term)
 }
 
 /// Tells the editor what the answer says about the displayed step.

@@ -12,6 +12,7 @@ use super::shown::Shown;
 use super::situation::toggled;
 use super::{BOARD, prediction, votes};
 use crate::browser::focus;
+use crate::browser::shape::shape;
 use crate::picture::logs::{Spot, legend};
 use crate::state::lab::whiteboard::{BoardAction, Edit};
 use crate::widgets::choice::Choice;
@@ -59,8 +60,14 @@ pub(super) fn key(shown: &Shown, picture: &notation::Picture) -> Html {
         Mark::Chosen => false,
         _ => *mark != Mark::Term,
     });
+    let hint = match shown.topic().filter(|_| shown.is_start() && !shape().is_for_others()) {
+        Some(Topic::Election) => Some("Click “can win” or “can’t win” to ask about a server."),
+        Some(Topic::Entries) => Some("Click an entry to ask about it, or to change it."),
+        Some(Topic::Origin | Topic::Steps) | None => None,
+    };
     html! {
         <>
+            { hint.map(|hint| html! { <p class="muted">{ hint }</p> }) }
             { prediction::legend(picture) }
             { legend(&marks) }
             if has_votes {

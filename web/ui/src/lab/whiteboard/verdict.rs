@@ -62,7 +62,7 @@ pub(super) fn verdict(shown: &Shown, drawers: &Drawers) -> Html {
                 } else {
                     { shown.situation(topic) }
                     if shown.has_own_question() {
-                        { " Conditions in the question don’t count." }
+                        { " The question doesn’t change this." }
                     }
                     { " " }{ drawers.button(Drawer::Situation, "ask-why", "Change") }
                 }

@@ -123,8 +123,8 @@ impl Course<'_> {
         let step = |station: Station, kind: &str, verb: &'static str, title: &str| {
             let face = html! {
                 <>
-                    <span class="unseen">{ format!("{kind} {number}: ") }</span>
-                    <strong>{ verb }</strong>{ " " }<span>{ title }</span>{ " " }<small>{ self.aside(station) }</small>
+                    <strong>{ format!("{kind} {number}: {verb}") }</strong>{ " " }<span>{ title }</span>{ " " }
+                    <small>{ self.aside(station) }</small>
                 </>
             };
             self.button(station, face)
@@ -134,13 +134,12 @@ impl Course<'_> {
             <div class="contents" role="group" aria-label={format!("Part {number}")}>
                 if let Some(chapter) = self.chapters.of_lesson(number) {
                     <a class="station" href={chapter.address()}>
-                        <strong>{ "Read it" }</strong>{ " " }<span>{ chapter.title() }</span>{ " " }
-                        <small>{ "in the article" }</small>
+                        <strong>{ "Article: read it" }</strong>{ " " }<span>{ chapter.title() }</span>
                     </a>
                 }
-                { step(attack, "Attack", "Break it", title(self.attacks, number)) }
-                { step(lesson, "Lesson", "Learn it", title(self.lessons, number)) }
-                { step(task, "Task", "Try it", "A task on a live cluster") }
+                { step(attack, "Attack", "break it", title(self.attacks, number)) }
+                { step(lesson, "Lesson", "learn it", title(self.lessons, number)) }
+                { step(task, "Task", "try it", "A task on a live cluster") }
             </div>
         }
     }

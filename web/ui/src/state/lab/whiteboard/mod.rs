@@ -227,6 +227,13 @@ impl Editor {
             Field::Logs => draft.logs = text.into(),
             Field::Then => draft.then = text.into(),
         }
+
+        // A choice among the old logs says nothing about a text that replaces them.
+        let is_kept = |line: &str| !line.is_empty() && draft.logs.lines().any(|new| new == line);
+        if !self.draft.logs.lines().any(is_kept) && self.draft.logs.lines().count() > 1 {
+            draft.chosen = Chosen::default();
+        }
+
         if self.typed == Some(caret) {
             self.show(draft)
         } else {

@@ -292,3 +292,12 @@ fn a_mark_keeps_the_words_of_the_text_and_can_be_undone() {
     assert!(exercise.lines().all(|line| text(&marked).contains(line)), "{}", text(&marked));
     assert_eq!(text(&with(&marked, [BoardAction::Undo])), exercise);
 }
+
+#[test]
+fn a_choice_stays_while_a_line_changes_and_ends_when_all_logs_are_replaced() {
+    let chosen = Chosen { server: Some(1), question: Some(Question::Election), ..Chosen::default() };
+    let state = with(&opened("A: 1\nB: 1\nC: 1"), [BoardAction::Choose(chosen)]);
+    for (text, expected) in [("A: 1 2\nB: 1\nC: 1", chosen), ("S", Chosen::default())] {
+        assert_eq!(editor(&with(&state, [typed(Field::Logs, 1, text)])).draft.chosen, expected, "{text}");
+    }
+}
