@@ -210,6 +210,7 @@ test("on a phone, every control is as large as a finger", async (t) => {
   await page.keyboard.press("Escape");
   await person.cluster("Edit on the whiteboard");
   await page.getByRole("button", { name: /^S2 term/ }).click();
+  await person.button("Change").click();
   await page.getByText("What is assumed at the start").waitFor();
   await check("whiteboard");
   assert.equal(found.join("\n"), "");
