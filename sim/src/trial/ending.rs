@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use crate::model::address::ClientId;
 use crate::model::command::{Command, OPS_MAX, Pace, Timed};
 use crate::model::disk::DiskSettings;
-use crate::model::fault::{Concern, Fault};
+use crate::model::fault::{Concern, Fault, Turn};
 use crate::model::link::LinkSettings;
 use crate::model::name;
 use crate::model::op::{Op, ReadBy};
@@ -267,7 +267,7 @@ pub(crate) fn servers_after(setup: &Setup, commands: &[Timed]) -> u64 {
 }
 
 /// Returns the commands that undo one kind of fault after the commands `before`. The world isn't known yet, so they repair
-/// each link and each server at which such a fault has begun or ended.
+/// each link and each server that may have such a fault.
 fn repairs(fault: Fault, setup: &Setup, before: &[Timed]) -> Vec<Command> {
     let has_links = servers_after(setup, before) > 1;
     let links = directions(fault, setup, before).into_iter().filter(|_| has_links);
@@ -301,10 +301,13 @@ fn repairs(fault: Fault, setup: &Setup, before: &[Timed]) -> Vec<Command> {
     }
 }
 
-/// Returns the places of the commands that begin or end one of these faults.
+/// Returns the places of the commands that may have left one of these faults.
 fn concerns(faults: &[Fault], setup: &Setup, before: &[Timed]) -> Vec<Concern> {
+    // A command with settings counts whatever they are. The run of each seed depends on exactly these repairs.
+    let counts =
+        |(fault, turn)| faults.contains(&fault) && !matches!((fault, turn), (Fault::Clog | Fault::Pause, Turn::Ends));
     let all = before.iter().map(|timed| timed.command.describe());
-    all.filter(|it| it.fault(setup).is_some_and(|(fault, _)| faults.contains(&fault))).map(|it| it.concern).collect()
+    all.filter(|it| it.fault(setup).is_some_and(counts)).map(|it| it.concern).collect()
 }
 
 fn servers_with(faults: &[Fault], setup: &Setup, before: &[Timed]) -> SortedSet<NodeId> {
@@ -312,7 +315,7 @@ fn servers_with(faults: &[Fault], setup: &Setup, before: &[Timed]) -> SortedSet<
     concerns(faults, setup, before).into_iter().filter_map(server).collect()
 }
 
-/// Returns the sender and the receiver of each direction of a link at which a fault has begun or ended.
+/// Returns the sender and the receiver of each direction of a link that may have a fault.
 fn directions(fault: Fault, setup: &Setup, before: &[Timed]) -> SortedSet<(NodeId, NodeId)> {
     let mut directions = SortedSet::new();
     for concern in concerns(&[fault], setup, before) {

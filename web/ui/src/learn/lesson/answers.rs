@@ -33,11 +33,6 @@ pub(super) fn answers(dispatch: &Dispatch, lesson: &LessonState, view: &View, wo
             buttons.push(html! { <button type="button" class="button" data-pick={pick} {onclick}>{ wording.text(&choice.text) }</button> });
         }
     }
-    // A guess would count as much as an answer, so a test offers to pass.
-    if lesson.is_test() && question.choices.iter().any(|choice| choice.right) {
-        let onclick = on(dispatch, PlaceAction::Learn(Turn::Reveal));
-        buttons.push(html! { <button type="button" class="ask-why" title="This counts as a wrong answer" {onclick}>{ "I don’t know" }</button> });
-    }
 
     let name = wording.page("answers", "Answers").to_owned();
     Some(html! { <div class="choices" role="group" aria-label={name}>{ for buttons }</div> })
