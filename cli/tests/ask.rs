@@ -52,7 +52,10 @@ fn a_topic_selects_one_answer() {
 
 #[test]
 fn the_question_selects_the_topic() {
-    let text = format!("Can entry 2 be lost?\n{LOGS}");
+    let both = ask(&format!("Can entry 2 be lost?\n{LOGS}"), &[]).stdout;
+    assert!(both.contains("Entry 2 of term 2 is on a majority") && both.contains("Entry 2 of term 3 is not"), "{both}");
+
+    let text = format!("Can entry 2 of term 2 be lost?\n{LOGS}");
     assert_eq!(ask(&text, &[]).stdout, ask(&text, &["--topic", "2:2"]).stdout);
     assert!(ask(&text, &["--topic", "all"]).stdout.contains("Who can win?"));
 }
