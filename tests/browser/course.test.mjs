@@ -253,6 +253,17 @@ test("the result of the exam leads back to the lessons", async (t) => {
   await page.getByText("A lost vote", { exact: true }).waitFor();
 });
 
+test("the exam says why its main button waits, and a student can pass", async (t) => {
+  const { page, person } = await meet(visit, t, "#lesson=16", STILL);
+  assert.equal(await person.button("Answer first").getAttribute("aria-disabled"), "true");
+  await person.button("I don’t know").click();
+  await person.button("Next").waitFor();
+
+  await person.goTo("Learn");
+  await person.pickOnMap("Go further", "Result of the exam");
+  await page.getByRole("dialog").getByRole("row", { name: /^6\. A lost vote.*wrong/ }).waitFor();
+});
+
 test("on a phone, the exam says what it is, and its result asks before it deletes the answers", async (t) => {
   const { page, person } = await meet(visit, t, "#lesson=16", { ...STILL, size: { width: 360, height: 640 } });
   const hasAnswer = () => page.evaluate(() => localStorage.getItem("raftarium-course").includes("16-a-lost-vote!"));

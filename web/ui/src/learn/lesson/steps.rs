@@ -28,6 +28,13 @@ pub(super) fn step_bar(dispatch: &Dispatch, state: &State, lesson: &LessonState)
     if !(is_tour && lesson.ends()) {
         bar.extras = motion(dispatch, state, lesson);
     }
+    // A guess would count as much as an answer, so a test offers to pass.
+    if lesson.is_test() && lesson.question().is_some_and(|it| it.choices.iter().any(|choice| choice.right)) {
+        let (title, onclick) = ("This counts as a wrong answer", turn(dispatch, Turn::Reveal));
+        bar.extras.push(
+            html! { <button key="pass" type="button" class="ask-why" {title} {onclick}>{ "I don’t know" }</button> },
+        );
+    }
     bar.position = (!is_tour).then(|| position(lesson));
 
     // The button always works, but doesn't invite the reader before the event is over. The tour's start has nothing to miss.
