@@ -46,6 +46,7 @@ test("a stored link to a whiteboard opens whole", async (t) => {
   assert.match(await board.step.innerText(), /omega wins with beta gamma\s+Entry 2 is on three disks\./);
   await page.getByText(/^delta doesn't get the vote of beta/).first().waitFor();
   assert.match(await board.copy("Copy the Markdown"), /^(?!.*Which entries can be lost)### delta can't win/s);
+  assert.match(await board.copy("Copy the link", "Link"), /&step=1&entry=2-2&server=4&voter=2&answer=election$/);
   await board.cell("beta", 2).click();
   await board.answer.getByText(/Entry 2 of term 2/).waitFor();
   assert.deepEqual(problems, []);
