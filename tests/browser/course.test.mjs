@@ -337,9 +337,13 @@ test("a clicker works in the lab, too", async (t) => {
 
 for (const [width, height] of [[640, 400], [800, 580], [960, 540]]) {
   test(`an embedded lesson and an embedded run fit into ${width}×${height}`, async (t) => {
-    for (const suffix of ["?view=embed#lesson=6&step=9", "?view=embed#seed=42&at=1000"]) {
+    for (const [suffix, panel] of [
+      ["?view=embed#lesson=6&step=6", "Log entries"],
+      ["?view=embed#lesson=6&step=9", "Timeline"],
+      ["?view=embed#seed=42&at=1000", "Log entries"],
+    ]) {
       const { page, person } = await meet(visit, t, suffix, { size: { width, height }, ...STILL });
-      for (const thing of [person.ring, person.logGrid]) {
+      for (const thing of [person.ring, page.getByRole("region", { name: panel })]) {
         const box = await thing.boundingBox();
         assert.ok(box.height > 150 && box.x >= 0 && box.x + box.width <= width && box.y >= 0 && box.y + box.height <= height, `${suffix}: ${JSON.stringify(box)}`);
       }
