@@ -32,7 +32,7 @@ test("a file merges the work of two browsers, and loading it again changes nothi
   await school.showMap();
   await school.button(ALL_WORK).click();
   assert.match(await school.load(file), /^Added the work .*“Versions”.*“Other drafts”/);
-  await school.sees("10 of 12 exercises are left");
+  await school.sees("10 of 12 left");
   await shot(school.page, "work-loaded");
   assert.deepEqual(await violations(school.page), []);
 
