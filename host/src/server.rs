@@ -4,9 +4,12 @@
 //! example, a command of this program passes through these modules:
 //!
 //! 1. [`session`] gives it a number, and [`calls`] sends it to the leader until there is a reply.
-//! 2. On the leader, [`requests`] takes it, [`batcher`] joins it with other commands, and [`proposals`] appends it to the log.
-//! 3. [`outputs`] passes the entry to the disk and to the followers, and after its commit to the state machine's thread.
-//! 4. [`applier`] applies it, and answers the caller.
+//! 2. On the leader, [`requests`] takes it, and [`vetting`] passes it on, at once unless an upgrade is under way.
+//! 3. [`batcher`] joins it with other commands, and [`proposals`] appends it to the log.
+//! 4. [`outputs`] passes the entry to the disk and to the followers.
+//! 5. After its commit, [`skips`] lets the entry through to the state machine's thread, unless an operator wants to skip it.
+//! 6. The leader's [`applier`] applies it, and answers a caller on the same server. The answer for another server goes through
+//!    [`replies`], and [`calls`] ends the call there.
 //!
 //! The server has no type parameter, so that it is compiled once, and not again for each state machine of each program. It
 //! reaches the state through [`AnyState`](crate::state::any::AnyState), and encodes and decodes the service's values through
@@ -17,9 +20,9 @@
 //! | thread | module | task |
 //! |---|---|---|
 //! | `raft` | `server` | runs the node, the service's calls and membership changes |
-//! | `raft-state` | `server::applier`, `state` | applies entries, and serves reads and watches |
+//! | `raft-state` | `server::applier`, `state` | applies entries, serves reads and watches, and encodes and hashes the state unless the state machine offers copies |
 //! | `raft-disk` | `storage::disk` | writes the log, with one sync for all waiting writes |
-//! | `raft-background` | `storage::background` | saves snapshots, hashes states, and frees large values |
+//! | `raft-background` | `storage::background` | saves snapshots, hashes copies of the state, and frees large values |
 //! | `raft-read` | `storage` | reads the snapshot at a start, while the log is written again |
 //! | `raft-flight` | `server::flight` | writes the files of the flight recorder |
 //! | `raft-call` | `raft` | runs a call with several steps, such as replacing a server |

@@ -8,10 +8,12 @@
 //! DIR/incoming               the received part of a leader's snapshot
 //! ```
 //!
-//! `docs/contributing/stored-data.md` lists all others. Files have their names plus `.new` until they are complete.
+//! `docs/contributing/stored-data.md` lists all others. A file that replaces another has its name plus `.new` until it
+//! is complete, except for `incoming`. A running server overwrites `applied`, `last-applied` and `hash` in place.
 //!
-//! A module has the name of the file that it writes. [`skips`] has the three files of a skip, and [`disk`] and [`background`] are
-//! the threads that do the writing.
+//! A module has the name of the file that it writes, and [`skips`] has the three files of a skip. The threads [`disk`] and
+//! [`background`] write the log and the snapshots. The state machine's thread writes `applied` and `last-applied` itself,
+//! before it answers.
 //!
 //! A compaction starts a new log first, so that later writes are safe in it. Then it writes the snapshot, which can
 //! take long. Until the snapshot file gets its final name, a restart also needs the previous log. The installation of a

@@ -3,7 +3,8 @@
 //! The rest of the crate reaches the machine only through [`system`]. So the same code runs on a real machine, and in the
 //! deterministic world of the feature `testing`.
 //!
-//! The flight recorder is the exception, because it always uses a real thread and real files.
+//! Four parts always use the real machine: the flight recorder, the lookup of host names, the files of certificates, and the
+//! signals of the command `serve`.
 
 pub(crate) mod channel;
 #[cfg(feature = "testing")]

@@ -1,7 +1,8 @@
 //! The releases of Raftarium that can run in one cluster: the last one, this one, and later ones.
 //!
 //! A server tells its [`Release`] in the first frame of each link that it opens, and in each receipt that it sends. Code that
-//! depends on the release of another server compares this number, so a new release only raises [`Release::OWN`].
+//! depends on the release of another server compares this number. A new release raises [`Release::OWN`],
+//! [`Release::OLDEST`] and the releases that [`TooOld`] names.
 //!
 //! Releases before 0.1.7 tell no number, so a link or a receipt without a number is refused.
 //!

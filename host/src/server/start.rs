@@ -1,4 +1,5 @@
-//! Starts a server from its files: it restores the halts of the last process, and starts the threads beside the loop.
+//! Builds a server from the parts that [`Options::open`](crate::Options::open) has read. It restores the halts of the last
+//! process, and starts the threads of the state machine and the disk.
 //!
 //! A halt must be in force before the state machine gets its first entry. For example, a server that has halted because its
 //! state differs from the majority's state would otherwise serve that state again after each restart.

@@ -1,4 +1,4 @@
-//! The only wording of the reasons for votes, refusals, commits and deletions.
+//! The wording of the reasons for votes, refusals, commits and deletions.
 //!
 //! The core hands out a [`Reason`] with each decision. Every narrator passes it on as a value, and asks this module for
 //! the words at the end. The words follow from the compared values alone, so they also fit a server that breaks a rule.

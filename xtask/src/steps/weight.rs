@@ -7,7 +7,7 @@ use crate::tools::Tools;
 use crate::{process, say, workspace};
 
 /// The most bytes that a first visit may download, with gzip. Slow 4G needs less than twelve seconds for them.
-/// The limit leaves about 5 % of room, so that only real growth fails the check.
+/// The limit leaves a few percent of room, so that only real growth fails the check.
 const BYTES_MAX: u64 = 2_305_000;
 
 /// Checks the download size of the page in `dist/`.
