@@ -35,13 +35,22 @@
   const preferred = navigator.languages.map(templateFor).find(Boolean);
   const translation = preferred === templates[0] ? undefined : preferred;
 
-  /** Offers the translation in the welcome of a first visit. The program draws the same link from the root's attributes. */
+  /** Replaces a link in the welcome of a first visit. @param {string} selector @param {Partial<HTMLAnchorElement>} link */
+  const replaceLink = (selector, link) => {
+    const translated = Object.assign(document.createElement("a"), link, { translate: false });
+    app.querySelector(`.first-visit ${selector}`)?.replaceWith(translated);
+  };
+
+  /** Offers the translations in the welcome. The program draws the same links from the root's attributes. */
   const offerInWelcome = () => {
     if (!translation) return;
     const { lang, title } = translation;
     Object.assign(document.documentElement.dataset, { tourLanguage: lang, tourTitle: title });
-    const link = { className: "to-tour", href: `#tour&lang=${lang}`, lang, translate: false, textContent: title };
-    app.querySelector(".to-tour")?.replaceWith(Object.assign(document.createElement("a"), link));
+    replaceLink(".to-tour", { className: "to-tour", href: `#tour&lang=${lang}`, lang, textContent: title });
+
+    // The article has only this translation.
+    if (lang !== "zh-Hans") return;
+    replaceLink('[href="read/"]', { href: "read/zh-Hans.html", lang, innerHTML: '阅读<span class="more">文章</span>' });
   };
 
   /** Lets the button of the translation stand out, as the program will. */
