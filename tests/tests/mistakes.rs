@@ -19,6 +19,7 @@ use std::sync::{Mutex, Once};
 use std::thread;
 use std::time::{Duration, Instant as Clock};
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::core::{Harm, Mistake};
 use raftarium_sim::gallery::{Gallery, GalleryMistake};
 use raftarium_sim::scenario::{Group, Scenario};
@@ -61,10 +62,9 @@ fn figures() -> impl Iterator<Item = (Figures, Mistake)> {
     })
 }
 
-#[test]
-fn the_listed_seed_of_each_mistake_fails_only_with_that_mistake() {
+fn the_listed_seed_of_each_mistake_fails_only_with_that_mistake(part: Part) {
     written();
-    for (line, mistake) in figures() {
+    for (line, mistake) in part.sample(figures(), 4) {
         let trial = swarm::trial_with(line.seed, mistake, TIME);
         let again = "delete its `hunted` in the catalogue, and run `cargo xtask generate`";
         let found = trial.judge().expect("valid").finding.map(|finding| finding.broken.name());
@@ -73,6 +73,7 @@ fn the_listed_seed_of_each_mistake_fails_only_with_that_mistake() {
         assert_eq!(without, None, "seed {} without {mistake}", line.seed);
     }
 }
+test_in_two_parts!(the_listed_seed_of_each_mistake_fails_only_with_that_mistake);
 
 #[test]
 fn the_small_run_of_each_mistake_fails_only_with_that_mistake() {

@@ -5,6 +5,7 @@
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
+use raftarium_kit::{Part, test_in_two_parts};
 use raftarium_sim::core::{LogIndex, NodeId};
 
 use crate::facts::reach::Reach;
@@ -260,9 +261,9 @@ pub(crate) fn misplaced_clients(scene: &RingInput) -> Vec<String> {
     STAGES.into_iter().filter_map(flaw_on).collect()
 }
 
-#[test]
-fn no_wire_of_a_client_crosses_a_partition() {
-    check(rings(), |ring| {
+fn no_wire_of_a_client_crosses_a_partition(part: Part) {
+    // Every seventh ring gives each number of servers once.
+    check(part.sample(rings(), 7), |ring| {
         let count = ring.servers.len();
         let mut cases = partitions(count).into_iter().enumerate().flat_map(|(number, groups)| {
             // The first client asks each of few servers, and the second one varies with the partition.
@@ -277,6 +278,7 @@ fn no_wire_of_a_client_crosses_a_partition() {
         })
     });
 }
+test_in_two_parts!(no_wire_of_a_client_crosses_a_partition);
 
 #[test]
 fn a_client_moves_only_if_its_server_is_on_another_side() {

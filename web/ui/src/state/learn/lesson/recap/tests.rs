@@ -1,5 +1,7 @@
 use std::rc::Rc;
 
+use raftarium_kit::{Part, test_in_two_parts};
+
 use super::*;
 use crate::fixture::{after, files, start};
 use crate::progress::LESSONS;
@@ -19,6 +21,11 @@ struct File {
 impl File {
     fn all() -> impl Iterator<Item = Self> {
         (1..=LESSONS).zip(files(Shelf::Lessons)).map(|(number, (name, text))| Self { number, name, text })
+    }
+
+    /// The quick part has the lessons 1, 4, 7 and 10. The first two have a recap.
+    fn of(part: Part) -> impl Iterator<Item = Self> {
+        part.sample(Self::all(), 3)
     }
 
     fn open(&self, wanted: &Wanted) -> Rc<State> {
@@ -73,9 +80,8 @@ fn after_the_tour_next_shows_each_new_beat_once_and_no_recap() {
     assert_eq!(first_steps, [2, 5, 5, 11, 12, 1, 1, 1, 1, 1]);
 }
 
-#[test]
-fn the_position_counts_the_steps_that_the_learner_sees() {
-    for file in File::all() {
+fn the_position_counts_the_steps_that_the_learner_sees(part: Part) {
+    for file in File::of(part) {
         let whole = file.open(&Wanted::lesson_on_path(file.number, &Progress::default()));
         for entered in [walk(file.open_after_tour()), walk(whole)] {
             for (step, state) in (1..).zip(&entered) {
@@ -85,6 +91,7 @@ fn the_position_counts_the_steps_that_the_learner_sees() {
         }
     }
 }
+test_in_two_parts!(the_position_counts_the_steps_that_the_learner_sees);
 
 #[test]
 fn a_skipped_step_has_no_position_and_an_answer_counts_its_screens() {
@@ -111,9 +118,8 @@ fn the_motion_of_a_skipped_recap_is_not_played() {
     }
 }
 
-#[test]
-fn back_reaches_every_beat_and_next_continues_a_recap_step_by_step() {
-    for file in File::all() {
+fn back_reaches_every_beat_and_next_continues_a_recap_step_by_step(part: Part) {
+    for file in File::of(part) {
         let mut state = walk(file.open_after_tour()).pop().expect("an end");
         for beat in (0..lesson(&state).beat).rev() {
             state = turn(state, Turn::Back);
@@ -125,15 +131,15 @@ fn back_reaches_every_beat_and_next_continues_a_recap_step_by_step() {
         }
     }
 }
+test_in_two_parts!(back_reaches_every_beat_and_next_continues_a_recap_step_by_step);
 
-#[test]
-fn links_and_a_learner_without_the_tour_get_the_whole_lesson() {
+fn links_and_a_learner_without_the_tour_get_the_whole_lesson(part: Part) {
     let linked = |link: String| match parse(&link) {
         Ok(AddressContent::Lesson(wanted)) => wanted,
         _ => panic!("{link}"),
     };
 
-    for file in File::all() {
+    for file in File::of(part) {
         let saved = Progress::read(&format!("@{}/s1", file.name));
         let requests = [
             (Wanted::lesson_on_path(file.number, &Progress::default()), 0),
@@ -147,15 +153,16 @@ fn links_and_a_learner_without_the_tour_get_the_whole_lesson() {
         }
     }
 }
+test_in_two_parts!(links_and_a_learner_without_the_tour_get_the_whole_lesson);
 
-#[test]
-fn a_saved_place_after_the_tour_continues_without_the_recap() {
-    for file in File::all() {
+fn a_saved_place_after_the_tour_continues_without_the_recap(part: Part) {
+    for file in File::of(part) {
         let short_way = beats(&walk(file.open_after_tour()));
         let saved = Progress::read(&format!("@{}/s{} {TOUR}", file.name, short_way[1]));
         assert_eq!(beats(&walk(file.open(&Wanted::saved_place(&saved).expect("a place")))), short_way[1..]);
     }
 }
+test_in_two_parts!(a_saved_place_after_the_tour_continues_without_the_recap);
 
 #[test]
 fn the_map_has_the_minutes_of_each_lesson_without_its_recap() {
