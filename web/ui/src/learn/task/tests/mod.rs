@@ -65,7 +65,7 @@ fn done_never_appears_without_the_goal(part: Part) {
     let mut faults = Vec::new();
     for (number, solution) in SOLUTIONS.into_iter().enumerate() {
         let mut solved = 0;
-        for seed in part.seeds(0..120, 4) {
+        for seed in part.seeds(0..120, 12) {
             let (mut learner, moves) = after_random_moves(number, seed);
             solved += u32::from(learner.task().is_done());
 
@@ -83,9 +83,7 @@ fn done_never_appears_without_the_goal(part: Part) {
                 faults.push(format!("task {number}, seed {seed}: done without its goal, after {moves:?}"));
             }
         }
-
-        // The few seeds of the quick part can't solve each task.
-        if solved == 0 && part == Part::Rest {
+        if solved == 0 {
             faults.push(format!("task {number}: no random moves solve it"));
         }
     }
